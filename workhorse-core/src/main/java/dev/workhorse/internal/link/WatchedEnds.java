@@ -14,7 +14,7 @@ import dev.workhorse.internal.wakeup.WakeUps;
  * Checks waiters as soon as this node has recorded the end of the job that they watch. It
  * is only a shortcut: the end also leaves a notice, which the promoter takes.
  */
-public final class WatchedEnds extends Loop implements WakeUps.Listener {
+public final class WatchedEnds extends Loop {
 
 	private static final int MAX_JOBS = 500;
 
@@ -37,7 +37,6 @@ public final class WatchedEnds extends Loop implements WakeUps.Listener {
 		this.wakeUps = wakeUps;
 	}
 
-	@Override
 	public void onWatchedEnd(UUID jobId) {
 		boolean queued = this.ended.offer(jobId);
 		this.wakeUps.scheduled((queued) ? NOTICE_DELAY : Duration.ZERO);

@@ -11,7 +11,7 @@ import dev.workhorse.internal.loop.NodeClock;
  * Tracks whether one of several job stores has had no work for a while, so that its loops
  * can run less often.
  */
-public final class Idleness implements WakeUps.Listener {
+public final class Idleness {
 
 	/**
 	 * Shorter than {@link #IDLE_AFTER}, so that other nodes still poll when an
@@ -42,7 +42,7 @@ public final class Idleness implements WakeUps.Listener {
 		long now = NodeClock.nanos();
 		if (now - this.nextAnnouncement >= 0) {
 			this.nextAnnouncement = now + ANNOUNCE_INTERVAL.toNanos();
-			this.wakeUps.tell(WakeUps.Listener::onChange);
+			this.wakeUps.storeChanged();
 		}
 	}
 
@@ -69,27 +69,11 @@ public final class Idleness implements WakeUps.Listener {
 		return Duration.ofNanos(NodeClock.nanos() - this.activeAt);
 	}
 
-	@Override
-	public void onChange() {
+	public void noteActivity() {
 		this.activeAt = NodeClock.nanos();
 		if (this.resting.compareAndSet(true, false)) {
 			this.alarms.forEach(Runnable::run);
 		}
-	}
-
-	@Override
-	public void onReady(String queue, Lead lead) {
-		onChange();
-	}
-
-	@Override
-	public void onScheduled(Duration delay) {
-		announceChange();
-	}
-
-	@Override
-	public void onEvent() {
-		onChange();
 	}
 
 }

@@ -28,8 +28,8 @@ record BulkErase(WakeUps wakeUps) implements BulkOperation {
 	}
 
 	private void announce(List<UUID> claimed) {
-		claimed.forEach((jobId) -> this.wakeUps.tell((listener) -> listener.onErased(jobId)));
-		this.wakeUps.tell(WakeUps.Listener::onLinks);
+		claimed.forEach(this.wakeUps::erased);
+		this.wakeUps.linksChanged();
 		this.wakeUps.scheduled(Duration.ZERO);
 	}
 

@@ -30,7 +30,7 @@ record BulkPurge(WakeUps wakeUps) implements BulkOperation {
 
 	private void announce(boolean claimed) {
 		if (claimed) {
-			this.wakeUps.tell(WakeUps.Listener::onRecall);
+			this.wakeUps.revokeClaimsAhead();
 		}
 		this.wakeUps.scheduled(Duration.ZERO);
 	}

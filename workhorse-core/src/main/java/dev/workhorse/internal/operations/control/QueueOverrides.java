@@ -77,7 +77,7 @@ public final class QueueOverrides {
 				AuditValues.of(audit)
 					.addValue("queue", Bounds.name("queue", queue))
 					.addValue("limits", json, Types.VARCHAR));
-		this.transaction.afterCommit(() -> this.wakeUps.tell(WakeUps.Listener::onRecall));
+		this.transaction.afterCommit(this.wakeUps::revokeClaimsAhead);
 		return changed;
 	}
 

@@ -5,7 +5,6 @@ import java.util.Map;
 
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.wakeup.FreeSlot;
-import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.recording.ResultRecorder;
 import org.jspecify.annotations.Nullable;
 
@@ -18,10 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param recorder stores the results
  * @param loops the loops that use the worker's connections even while it is idle
  */
-public record SlotLender(Map<String, QueueDispatcher> dispatchers, ResultRecorder recorder,
-		List<Loop> loops) implements WakeUps.Listener {
+public record SlotLender(Map<String, QueueDispatcher> dispatchers, ResultRecorder recorder, List<Loop> loops) {
 
-	@Override
 	public @Nullable FreeSlot lendSlot(FreeSlot.NewJob job) {
 		QueueDispatcher dispatcher = this.dispatchers.get(job.definition().queue());
 		return (dispatcher != null && this.recorder.keepsUp() && this.loops.stream().noneMatch(Loop::isFailing))

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Predicate;
 
-import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 
@@ -20,7 +19,7 @@ import dev.workhorse.internal.worker.attempt.ClaimedJob;
  * job does not wait if its deadline is near, or if somebody awaits its result: that may
  * be the handler that has the turn.
  */
-public final class CrashQuarantine implements WakeUps.Listener {
+public final class CrashQuarantine {
 
 	/** A job that has run for so long holds nobody back. */
 	static final Duration MAX_DURATION = Duration.ofMinutes(10);
@@ -72,7 +71,6 @@ public final class CrashQuarantine implements WakeUps.Listener {
 		return true;
 	}
 
-	@Override
 	public void onAwaited(UUID jobId) {
 		waitingAttemptsOf(jobId).forEach(Attempt::release);
 	}

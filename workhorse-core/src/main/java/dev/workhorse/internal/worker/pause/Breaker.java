@@ -40,7 +40,7 @@ public final class Breaker {
 
 	private final AtomicInteger successesSinceClosing = new AtomicInteger();
 
-	private volatile Runnable recall = () -> {
+	private volatile Runnable revocation = () -> {
 	};
 
 	private volatile boolean open;
@@ -74,12 +74,12 @@ public final class Breaker {
 	 * Set how to release the jobs that are claimed ahead, and wake the queue's
 	 * dispatcher.
 	 */
-	public void onRecall(Runnable recall) {
-		this.recall = recall;
+	public void onClaimsAheadRevoked(Runnable revocation) {
+		this.revocation = revocation;
 	}
 
-	void recall() {
-		this.recall.run();
+	void revokeClaimsAhead() {
+		this.revocation.run();
 	}
 
 	/**
@@ -110,7 +110,7 @@ public final class Breaker {
 		if (this.failures.incrementAndGet() >= this.threshold) {
 			String reason = "%d failures in a row, the last with %s".formatted(this.threshold, errorType);
 			this.opening.set(new Opening(reason, List.copyOf(this.failed.values())));
-			recall();
+			revokeClaimsAhead();
 		}
 	}
 

@@ -6,7 +6,7 @@ import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
-import dev.workhorse.internal.wakeup.Lead;
+import dev.workhorse.internal.wakeup.ScanHint;
 import dev.workhorse.internal.wakeup.WakeUps;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
@@ -16,7 +16,7 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * handlers, and waits for nobody. It does not poll: wake-ups and the promoter, which sees
  * pending events, wake it.
  */
-public final class EventDispatcher extends Loop implements WakeUps.Listener {
+public final class EventDispatcher extends Loop {
 
 	private static final SqlStatement DISPATCH_EVENTS = SqlStatement.load(EventDispatcher.class, "dispatch-events.sql");
 
@@ -37,7 +37,6 @@ public final class EventDispatcher extends Loop implements WakeUps.Listener {
 		this.wakeUps = wakeUps;
 	}
 
-	@Override
 	public void onEvent() {
 		wake();
 	}
@@ -48,8 +47,7 @@ public final class EventDispatcher extends Loop implements WakeUps.Listener {
 				MAX_SUBSCRIBERS);
 		return this.jdbc.queryOne(DISPATCH_EVENTS, values, (row, index) -> {
 			SqlValues.texts(row, "queues")
-				.forEach((queue) -> this.wakeUps
-					.tell((listener) -> listener.onReady(queue, Lead.toNewJobs(Duration.ZERO))));
+				.forEach((queue) -> this.wakeUps.readyForAllNodes(queue, ScanHint.ofNewJobs(Duration.ZERO)));
 			if (row.getBoolean("awaited")) {
 				this.wakeUps.scheduled(Duration.ZERO);
 			}

@@ -53,7 +53,7 @@ final class PollSchedule {
 
 	void onWorkFound() {
 		if (this.idleness != null) {
-			this.idleness.onChange();
+			this.idleness.noteActivity();
 			// The node with the handler or a free slot may be resting.
 			this.idleness.announceChange();
 		}

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.workhorse.internal.loop.NodeClock;
-import dev.workhorse.internal.wakeup.Lead;
+import dev.workhorse.internal.wakeup.ScanHint;
 import dev.workhorse.internal.worker.AbstractPartsTests;
 import dev.workhorse.internal.worker.claim.QueueSettings.Limits;
 import dev.workhorse.internal.worker.claim.QueueSettings.Rate;
@@ -83,9 +83,9 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 		UUID old = job(key + ", " + OLD);
 		execute("update workhorse.job_run set concurrency_key = concurrency_key || job_id");
 		assertThat(claimed(5)).isEmpty();
-		this.shortcuts.expect(Lead.toNewJobs(Duration.ofSeconds(5)));
+		this.shortcuts.expect(ScanHint.ofNewJobs(Duration.ofSeconds(5)));
 		assertThat(claimed(5)).containsExactly(late);
-		this.shortcuts.expect(Lead.ANYWHERE);
+		this.shortcuts.expect(ScanHint.ANYWHERE);
 		assertThat(claim(5).untilNext()).isBetween(EARLY_SWEEP.minusMillis(1), EARLY_SWEEP);
 		pass(EARLY_SWEEP);
 		assertThat(claimed(5)).containsExactly(old);
@@ -146,7 +146,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 		UUID ended = finished("succeeded");
 		setJob(ended, "concurrency_key = 'a'");
 		UUID next = job("concurrency_key = 'a', " + OLD);
-		this.shortcuts.expect(Lead.behind(ended).and(Lead.behind(newId())));
+		this.shortcuts.expect(ScanHint.behind(ended).and(ScanHint.behind(newId())));
 		pause("source = 'operator'");
 		claim(5);
 		execute("delete from workhorse.queue_control");
@@ -156,7 +156,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 	@Test
 	void predecessorsThatPileUpGiveWayToASweep() {
 		underAnOldSnapshot(ONE_PER_KEY);
-		IntStream.range(0, 201).forEach((i) -> this.shortcuts.expect(Lead.behind(newId())));
+		IntStream.range(0, 201).forEach((i) -> this.shortcuts.expect(ScanHint.behind(newId())));
 		assertThat(claim(5).untilNext()).isLessThanOrEqualTo(EARLY_SWEEP);
 	}
 
@@ -320,7 +320,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 		pass(Duration.ofSeconds(1));
 		claim(5);
 		UUID behind = job("concurrency_key = '0', " + OLD);
-		this.shortcuts.expect(Lead.ANYWHERE);
+		this.shortcuts.expect(ScanHint.ANYWHERE);
 		List<UUID> found = new ArrayList<>();
 		assertThat(settle(found)).isLessThan(Duration.ofMillis(600));
 		assertThat(found).containsExactly(behind);

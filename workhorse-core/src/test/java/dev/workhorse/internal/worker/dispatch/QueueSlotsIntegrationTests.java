@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import dev.workhorse.internal.loop.NodeClock;
-import dev.workhorse.internal.wakeup.Lead;
+import dev.workhorse.internal.wakeup.ScanHint;
 import dev.workhorse.internal.worker.FrozenClock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +47,7 @@ class QueueSlotsIntegrationTests extends AbstractDispatcherTests {
 		QueueDispatcher first = dispatcher(4, slots);
 		QueueDispatcher second = dispatcher(4, slots);
 		assertThat(slots.beginTurn(first)).isTrue();
-		second.offer("q", List.of("work"), Lead.ANYWHERE, (lead) -> this.told.add("passed on"));
+		second.dispatchLocally("q", List.of("work"), ScanHint.ANYWHERE, (scanHint) -> this.told.add("passed on"));
 		step(second);
 		assertThat(isDue(second)).isFalse();
 		assertThat(this.told).containsExactly("passed on");

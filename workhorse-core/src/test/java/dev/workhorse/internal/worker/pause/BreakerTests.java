@@ -31,7 +31,7 @@ class BreakerTests {
 	@Test
 	void opensOnceAtTheThresholdAndRecallsJobsAtOnce() {
 		AtomicInteger recalls = new AtomicInteger();
-		this.breaker.onRecall(recalls::incrementAndGet);
+		this.breaker.onClaimsAheadRevoked(recalls::incrementAndGet);
 		fail(1);
 		assertThat(recalls).hasValue(0);
 		assertThat(openings()).isEmpty();

@@ -82,7 +82,7 @@ class QueuePausesIntegrationTests extends AbstractPartsTests {
 
 	private AtomicInteger recalls() {
 		AtomicInteger recalls = new AtomicInteger();
-		this.pauses.breaker("q").onRecall(recalls::incrementAndGet);
+		this.pauses.breaker("q").onClaimsAheadRevoked(recalls::incrementAndGet);
 		return recalls;
 	}
 

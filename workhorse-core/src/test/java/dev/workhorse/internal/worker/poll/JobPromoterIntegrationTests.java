@@ -133,7 +133,7 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 	void recallAndSupersededJobsWakeIt() {
 		step(start(this.promoter));
 		assertThat(isDue(this.promoter)).isFalse();
-		this.promoter.onRecall();
+		this.promoter.onClaimsAheadRevoked();
 		assertThat(isDue(this.promoter)).isTrue();
 		step(this.promoter);
 		this.promoter.onSuperseded(newId());

@@ -5,6 +5,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.wakeup.Idleness;
+import dev.workhorse.internal.wakeup.OtherNodes;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.FrozenClock;
 import org.junit.jupiter.api.Test;
@@ -45,9 +46,9 @@ class PollScheduleTests {
 	@Test
 	void workEndsTheRestOfThisNodeAndOfOthers() {
 		AtomicInteger changes = new AtomicInteger();
-		this.wakeUps.addListener(new WakeUps.Listener() {
+		this.wakeUps.connectOtherNodes(new OtherNodes() {
 			@Override
-			public void onChange() {
+			public void announceChange() {
 				changes.incrementAndGet();
 			}
 		});

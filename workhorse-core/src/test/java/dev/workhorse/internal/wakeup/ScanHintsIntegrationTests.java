@@ -25,16 +25,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Requests and operators tell the nodes where to look, and how soon.
  */
-class LeadsIntegrationTests {
+class ScanHintsIntegrationTests {
 
 	private static final Audit AUDIT = new Audit("operator", "test");
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.create();
 
-	private final List<Lead> ready = new ArrayList<>();
+	private final List<ScanHint> ready = new ArrayList<>();
 
-	private final List<Lead> removed = new ArrayList<>();
+	private final List<ScanHint> removed = new ArrayList<>();
 
 	private Workhorse node;
 
@@ -46,16 +46,16 @@ class LeadsIntegrationTests {
 					(payload, job) -> job.invokeChild("child", "other", 1)))
 			.build();
 		this.node.start();
-		Loops.of(this.node).parts().wakeUps().addListener(new WakeUps.Listener() {
+		Loops.of(this.node).parts().wakeUps().connectQueues(new QueueHints() {
 
 			@Override
-			public void onReady(String queue, Lead lead) {
-				LeadsIntegrationTests.this.ready.add(lead);
+			public void onReady(String queue, ScanHint scanHint) {
+				ScanHintsIntegrationTests.this.ready.add(scanHint);
 			}
 
 			@Override
-			public void onRemoved(Lead lead) {
-				LeadsIntegrationTests.this.removed.add(lead);
+			public void onRemoved(ScanHint scanHint) {
+				ScanHintsIntegrationTests.this.removed.add(scanHint);
 			}
 
 		});
@@ -73,22 +73,22 @@ class LeadsIntegrationTests {
 			NodeClock.advance(Duration.ofMinutes(3));
 		});
 		this.node.queue().enqueue("other", 1, EnqueueOptions.defaults().runAt(Instant.EPOCH));
-		assertThat(this.ready).hasSize(2).noneMatch(Lead::urgent);
+		assertThat(this.ready).hasSize(2).noneMatch(ScanHint::urgent);
 		assertThat(this.ready.get(0).age()).isBetween(Duration.ofMinutes(3), Duration.ofHours(1));
-		assertThat(this.ready.get(1).age()).isEqualTo(Lead.ANY_AGE);
+		assertThat(this.ready.get(1).age()).isEqualTo(ScanHint.ANY_AGE);
 	}
 
 	@Test
 	void childIsUrgent() {
 		this.node.run(this.node.queue().enqueue("parent", 1));
-		assertThat(this.ready).extracting(Lead::urgent).containsExactly(false, true);
+		assertThat(this.ready).extracting(ScanHint::urgent).containsExactly(false, true);
 	}
 
 	@Test
 	void cancelledJobLeadsToItsKey() {
 		UUID job = this.node.queue().enqueue("other", 1);
 		this.node.jobs().cancel(job, AUDIT);
-		assertThat(this.removed).containsExactly(Lead.behind(job));
+		assertThat(this.removed).containsExactly(ScanHint.behind(job));
 	}
 
 	@Test
@@ -97,7 +97,7 @@ class LeadsIntegrationTests {
 			this.removed.clear();
 			JobSearch search = JobSearch.all().among(List.of(this.node.queue().enqueue("other", 1)));
 			this.node.jobs().completeBulk(this.node.jobs().prepareBulk(action, search).id(), AUDIT);
-			assertThat(this.removed).as("%s", action).containsOnly(Lead.ANYWHERE);
+			assertThat(this.removed).as("%s", action).containsOnly(ScanHint.ANYWHERE);
 		}
 	}
 

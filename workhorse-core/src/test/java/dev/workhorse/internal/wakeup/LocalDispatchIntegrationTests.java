@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * A node notifies the others only of the jobs that it cannot start at once.
  */
-class OffersIntegrationTests {
+class LocalDispatchIntegrationTests {
 
 	private static final int SLOTS = 3;
 

@@ -15,44 +15,44 @@ import java.util.stream.Stream;
  * keys, which a notification would show to every user of the database.
  * @param urgent whether something may be waiting for them, so that no node should
  */
-public record Lead(Duration age, List<UUID> predecessors, boolean urgent) {
+public record ScanHint(Duration age, List<UUID> predecessors, boolean urgent) {
 
 	/** The age of a job that may have been due for any time. */
 	public static final Duration ANY_AGE = Duration.ofDays(1);
 
 	/** Any job of the queue may be able to start. */
-	public static final Lead ANYWHERE = new Lead(ANY_AGE, List.of(), true);
+	public static final ScanHint ANYWHERE = new ScanHint(ANY_AGE, List.of(), true);
 
 	/** Only jobs that a claim finds without a lead may be able to start. */
-	public static final Lead IN_LINE = new Lead(Duration.ZERO, List.of(), true);
+	public static final ScanHint DEFAULT_SCAN = new ScanHint(Duration.ZERO, List.of(), true);
 
 	/** A notification has room for 8,000 bytes. */
 	private static final int MAX_PREDECESSORS = 50;
 
-	public static Lead toNewJobs(Duration age) {
-		return new Lead(age, List.of(), false);
+	public static ScanHint ofNewJobs(Duration age) {
+		return new ScanHint(age, List.of(), false);
 	}
 
-	public static Lead behind(UUID predecessor) {
-		return new Lead(Duration.ZERO, List.of(predecessor), true);
+	public static ScanHint behind(UUID predecessor) {
+		return new ScanHint(Duration.ZERO, List.of(predecessor), true);
 	}
 
 	/**
 	 * Lead to the jobs of both. Of too many predecessors it names the latest.
 	 */
-	public Lead and(Lead later) {
+	public ScanHint and(ScanHint later) {
 		List<UUID> all = Stream.concat(this.predecessors.stream(), later.predecessors.stream()).toList();
 		int excess = Math.max(0, all.size() - MAX_PREDECESSORS);
-		return new Lead((excess > 0) ? ANY_AGE : Collections.max(List.of(this.age, later.age)),
+		return new ScanHint((excess > 0) ? ANY_AGE : Collections.max(List.of(this.age, later.age)),
 				List.copyOf(all.subList(excess, all.size())), this.urgent || later.urgent);
 	}
 
-	public Lead after(Duration time) {
-		return new Lead(Collections.min(List.of(this.age.plus(time), ANY_AGE)), this.predecessors, this.urgent);
+	public ScanHint after(Duration time) {
+		return new ScanHint(Collections.min(List.of(this.age.plus(time), ANY_AGE)), this.predecessors, this.urgent);
 	}
 
-	public Lead asUrgent() {
-		return new Lead(this.age, this.predecessors, true);
+	public ScanHint asUrgent() {
+		return new ScanHint(this.age, this.predecessors, true);
 	}
 
 }

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 import dev.workhorse.internal.loop.NodeClock;
-import dev.workhorse.internal.wakeup.Lead;
+import dev.workhorse.internal.wakeup.ScanHint;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
  * outlasts a claim that finds no job, because a limit may hold that job back until this
  * node is full or has stopped.
  */
-final class Offers {
+final class PendingAnnouncement {
 
 	private @Nullable Pending pending;
 
 	private boolean unclaimed;
 
-	synchronized void add(Lead lead, Consumer<Lead> notifier) {
-		this.pending = new Pending((this.pending != null) ? this.pending.leadNow().and(lead) : lead, notifier,
-				NodeClock.nanos());
+	synchronized void add(ScanHint scanHint, Consumer<ScanHint> notifier) {
+		this.pending = new Pending((this.pending != null) ? this.pending.scanHintNow().and(scanHint) : scanHint,
+				notifier, NodeClock.nanos());
 		this.unclaimed = true;
 	}
 
@@ -44,14 +44,14 @@ final class Offers {
 			this.pending = null;
 		}
 		if (due != null) {
-			due.notifier().accept(due.leadNow());
+			due.notifier().accept(due.scanHintNow());
 		}
 	}
 
-	private record Pending(Lead lead, Consumer<Lead> notifier, long since) {
+	private record Pending(ScanHint scanHint, Consumer<ScanHint> notifier, long since) {
 
-		Lead leadNow() {
-			return this.lead.after(Duration.ofNanos(NodeClock.nanos() - this.since));
+		ScanHint scanHintNow() {
+			return this.scanHint.after(Duration.ofNanos(NodeClock.nanos() - this.since));
 		}
 
 	}

@@ -1,0 +1,30 @@
+package dev.workhorse.internal.wakeup;
+
+import java.util.UUID;
+
+/**
+ * Receives the committed requests of this node's callers about running jobs. These
+ * requests are not sent to other nodes, which learn of them from their next heartbeat.
+ */
+public interface RunningJobRequests {
+
+	/**
+	 * A newer job has superseded a running job.
+	 */
+	default void onSuperseded(UUID jobId) {
+	}
+
+	/**
+	 * A caller has asked to cancel a running job.
+	 * @param interrupt whether to interrupt the handler's thread
+	 */
+	default void onCancelRequested(UUID jobId, boolean interrupt) {
+	}
+
+	/**
+	 * A claimed job was erased, which has ended its attempt.
+	 */
+	default void onErased(UUID jobId) {
+	}
+
+}
