@@ -1,6 +1,7 @@
--- Accepts a child of a running attempt, once for each name, and stores it as a step of the parent. Returns the new or
--- existing child, or no row if the attempt has lost its lease.
--- Locks: the parent's run, as may_write_step does.
+-- Enqueues a child job for a running handler, and records the child as a step (a checkpoint row) of its parent. A
+-- parent has at most one child of each name, so a repeated call creates nothing. Returns the new or existing child, or
+-- no row if the parent's attempt has lost its lease.
+-- Locks: the parent's job_run row, as may_write_step does.
 -- Indexes: job_run_pk, job_child_uq.
 with moment as materialized (
   select workhorse.clock() as at

@@ -1,2 +1,3 @@
--- A column: limits how long the transaction waits for a lock, if :max_wait is given. Select it before any lock.
+-- A select-list column that sets the transaction's lock_timeout to :max_wait, unless that is null. Select it before the
+-- statement takes any lock.
 case when cast(:max_wait as text) is not null then set_config('lock_timeout', :max_wait, true) end as max_wait

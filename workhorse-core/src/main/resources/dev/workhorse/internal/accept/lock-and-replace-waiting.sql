@@ -1,6 +1,7 @@
--- Waits for the job that holds a key, and then runs replace-waiting.sql, in one round trip. The second statement has a
--- snapshot of its own, which shows the job as it was locked.
--- Locks: the job, then its run, and waits up to :max_wait for each.
+-- Replaces the content of a waiting job with a newer request of the same key, and waits for the job if it is locked.
+-- Locks the job that owns the key and then runs replace-waiting.sql, in one round trip. The second statement takes a
+-- new snapshot, so it sees the latest version of the locked job.
+-- Locks: the job, then its job_run row, and waits up to :max_wait for each.
 -- Indexes: job_key_hash_uq, job_run_pk.
 select true as locked
 from workhorse.job

@@ -1,4 +1,6 @@
--- Waits for the rows that decide-held.sql may change. The lock of a holder stays even if it has lost its key meanwhile.
--- Locks: the holders, then their runs, each in the order of the key hashes, and waits up to :max_wait for each.
+-- Waits for and locks the jobs that own the keys of the given enqueue requests, so that decide-held.sql can then change
+-- them. A job stays locked even if it lost its key during the wait.
+-- Locks: the owners' job rows, then their job_run rows, each in the order of the key hashes, and waits up to :max_wait
+-- for each.
 -- Indexes: job_key_hash_uq, job_run_pk.
 \ir decide-held/lock.part.sql

@@ -1,6 +1,8 @@
--- Gives a newer request to the job that holds its key, if that job was never claimed and its window is still open: the
--- fast form of decide-held.sql. Returns the job; a null id if the job is locked or has just changed; or no row in any
--- other case, which decide-held.sql then decides.
--- Locks: the job, unless it is locked; then its run, and waits up to :max_wait for that. Reads the clock between them.
+-- Replaces the content of a job with a newer request of the same dedupe or debounce key, if the job was never claimed
+-- and its debounce window, if any, is still open. This is the fast path of decide-held.sql.
+-- Returns the job's id if it was replaced, and a null id if the job is locked or has just changed. In any other case it
+-- returns no row, and the caller uses decide-held.sql.
+-- Locks: the job row, skipping it if it is locked; then the job_run row, waiting up to :max_wait. Reads the clock
+-- between the two.
 -- Indexes: job_key_hash_uq, job_run_pk.
 \ir replace-waiting.part.sql

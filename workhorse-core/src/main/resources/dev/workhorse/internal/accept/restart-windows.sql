@@ -1,6 +1,7 @@
--- Restarts the ttls, windows and slots of new jobs whose insert had to wait for a transaction that rolled back. A
--- debounced job that was never claimed becomes due when its new window ends.
--- Locks: the jobs, which the caller has just inserted, then the runs of the debounced ones.
+-- Restarts the expiry of the keys of newly inserted jobs: their time to live, window or time slot now counts from the
+-- current time. This is needed when the insert had to wait for another transaction with the same key, which then rolled
+-- back. A debounced job that was never claimed becomes due when its new window ends.
+-- Locks: the jobs, which the caller has just inserted, then the job_run rows of the debounced ones.
 -- Indexes: job_pk, job_run_pk.
 with moment as materialized (
   select workhorse.clock() as at
@@ -15,7 +16,7 @@ restarted as (
       end
   from moment
   where job.id = any (:ids)
-    -- "is not null" would allow a scan of all keys
+    -- num_nulls means "is not null", but keeps the planner from scanning the whole index of keys.
     and num_nulls(job.key_hash) = 0
   returning job.id, job.key_mode, job.key_expires_at
 )
@@ -24,6 +25,7 @@ set run_at = restarted.key_expires_at
 from restarted
 where restarted.key_mode in ('debounce', 'debounce-slot')
   and job_run.job_id = restarted.id
-  -- With the join alone, a planner that takes the table for empty reads the dead entries of the whole index.
+  -- This repeats the join condition. Without it, a planner that believes the table to be empty would read the whole
+  -- index, with all its dead entries.
   and job_run.job_id = any (array(select id from restarted))
   and job_run.fence = 0

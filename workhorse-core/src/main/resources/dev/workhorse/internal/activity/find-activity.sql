@@ -1,5 +1,5 @@
--- Reads the counts of the last hour. minute_no runs from 0 to 60, the current minute. It always returns a row, which
--- tells when the hour began.
+-- Reads the per-minute counts of requests and attempts for the last hour. minute_no runs from 0 to 60, which is the
+-- current minute. Even without counts, one row is returned, so that the caller learns when the hour began.
 -- Locks: none.
 -- Index: activity_pk.
 with hour as materialized (

@@ -1,7 +1,8 @@
--- Cancels those children of cancelled or superseded jobs that are to be cancelled with their parent. A running child
--- gets a request to stop, and any other ends at once. Returns the children that ended, whose own children are next.
--- Locks: the children's runs, in the order of their ids. Skips those that are locked or have just changed, and requests
--- a follow-up for their parents.
+-- Cancels the children of the given cancelled or superseded jobs, if they have cancel_with_parent set. A running child
+-- gets a cancellation request, and any other child ends at once. Returns the children that ended, so that the caller
+-- can cancel their children next.
+-- Locks: the children's job_run rows, in the order of their ids. Skips rows that are locked or have just changed, and
+-- inserts a follow_up row for their parents, so that they are tried again later.
 -- Indexes: job_child_uq, job_run_pk.
 with moment as materialized (
   select workhorse.clock() as at
@@ -34,7 +35,7 @@ ending as (
     workhorse.cancelled_until(held.type, moment.at) as keep_until
   from held
   cross join moment
-  -- with <> 'running', the planner expects so many rows that it may read all runs
+  -- With <> 'running', the planner would expect so many rows that it might read all of job_run.
   where held.state in ('scheduled', 'ready', 'waiting')
 ),
 \ir ../state/end.part.sql,
@@ -44,7 +45,7 @@ asked as (
   from held
   where job_run.job_id = held.id
     and held.state = 'running'
-    -- with the join alone, a plan made for an empty table reads all runs
+    -- This repeats the join condition. Without it, a plan cached while job_run was empty would read the whole table.
     and job_run.job_id = any (array(select held.id from held where held.state = 'running'))
     and job_run.cancel_request is null
   returning job_run.job_id, job_run.cancel_request

@@ -1,5 +1,6 @@
--- Returns 1 if the attempt of a failure job still has its lease, and whether its dead letter is marked as compensated.
--- Locks: the run, as may_write_step does.
+-- Runs before a failure handler undoes (compensates) steps of a dead letter. Returns has_lease, which is 1 if the
+-- attempt of the failure handler still has its lease, and whether the dead letter is already flagged as compensated.
+-- Locks: the job_run row, as may_write_step does.
 -- Indexes: job_run_pk, job_failure_pk.
 select
   cast(workhorse.may_write_step(:job_id, :fence) as integer) as has_lease,

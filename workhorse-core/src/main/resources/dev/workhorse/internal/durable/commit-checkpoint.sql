@@ -1,6 +1,7 @@
--- Stores the value of a checkpoint outside a transaction: the fast form of store-checkpoint.sql. It commits by itself,
--- so it needs no mark by which other nodes could end it. Changes no row if the lease is lost or the checkpoint exists.
--- Locks: the run, for key share.
+-- Stores the value of a checkpoint when the handler has no open transaction. This is the fast path of
+-- store-checkpoint.sql. The statement commits at once, so it skips the advisory lock by which other nodes find and
+-- terminate an attempt's open transactions. Changes no row if the attempt has lost its lease or the checkpoint exists.
+-- Locks: the job_run row, for key share.
 -- Indexes: job_run_pk, checkpoint_pk.
 with held as (
   select job_run.job_id

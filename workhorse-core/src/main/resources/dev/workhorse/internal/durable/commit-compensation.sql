@@ -1,6 +1,7 @@
--- Records that a failure job undoes steps of its dead letter, outside its handler's transaction. Returns whether that
--- is stored, and whether the attempt still has its lease.
--- Locks: the run, for key share, and skips it if it is locked; then the link.
+-- Flags a dead letter as compensated, which means that its failure handler undoes some of its steps. Runs outside the
+-- failure handler's transaction. Returns whether the flag is stored, and whether the failure handler's attempt still
+-- has its lease.
+-- Locks: the job_run row, for key share, and skips it if it is locked; then the dead letter's job_failure row.
 -- Indexes: job_run_pk, job_failure_pk.
 with
 \ir lock-run.part.sql

@@ -1,6 +1,7 @@
--- Stores the value of an effect, perhaps while its handler's transaction is open in another session. Returns whether
--- the value is stored, and whether the attempt still has its lease.
--- Locks: the run, for key share; skips it if it is locked.
+-- Stores the result of an effect: a step that calls another system, and whose result commits at once so that no
+-- rollback repeats the call. The handler's transaction may be open in another session meanwhile. Returns whether the
+-- result is stored, and whether the attempt still has its lease.
+-- Locks: the job_run row, for key share; skips it if it is locked.
 -- Indexes: job_run_pk, checkpoint_pk.
 with
 \ir lock-run.part.sql

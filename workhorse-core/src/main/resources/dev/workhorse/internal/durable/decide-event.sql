@@ -1,8 +1,10 @@
--- Decides a wait for an event, if the attempt still has its lease. The first event wins that was emitted in time, since
--- the job was accepted, and has not ended another of its waits. Without one, the wait times out or stays undecided. The
--- decision is stored and final. A signal that a person has typed is returned as unchecked instead, until the caller
--- passes its id as :checked_id.
--- Locks: the run, as may_write_step does, and the wait.
+-- Resolves a handler's wait for an event or signal, if the attempt still has its lease. The wait receives the first
+-- matching event that was emitted after the job was accepted and before the timeout, and that no other wait of the job
+-- has received. Without such an event, the wait times out if its time is over, and otherwise stays open. The result is
+-- stored in job_wait and never changes.
+-- A signal that a person entered (event.discardable) must be validated first. It is returned with unchecked = true and
+-- not stored, until the caller passes its id as :checked_id.
+-- Locks: the job_run row, as may_write_step does, and the wait.
 -- Indexes: job_run_pk, job_pk, job_wait_pk, event_pk, event_name_idx, event_payload_idx.
 with held as materialized (
   select cast(:job_id as uuid) as job_id

@@ -1,7 +1,7 @@
--- Discards a signal that a person has typed and the handler cannot use, if the attempt still has its lease. The signal
--- stays for the timeline, without its key and under a name that no wait matches. :message may quote the
--- signal, so it is kept apart from :reason, which is never masked.
--- Locks: the run, as may_write_step does, and the signal.
+-- Discards a signal that a person entered and that the handler cannot read, if the attempt still has its lease. The
+-- signal's row stays for the job's timeline, but loses its key and gets a name that no wait matches. :message may quote
+-- the signal's content, so it is stored apart from :reason, which is always shown unmasked.
+-- Locks: the job_run row, as may_write_step does, and the signal.
 -- Indexes: job_run_pk, event_pk.
 with held as materialized (
   select cast(:job_id as uuid) as job_id

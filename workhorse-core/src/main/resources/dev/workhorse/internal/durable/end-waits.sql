@@ -1,6 +1,6 @@
 -- Marks the named waits of a job as timed out, if their time is over and no event has ended them. Returns 0 and changes
 -- nothing if the attempt has lost its lease.
--- Locks: the run, as may_write_step does, then the waits.
+-- Locks: the job_run row, as may_write_step does, then the waits.
 -- Indexes: job_run_pk, job_wait_pk.
 with held as materialized (
   select cast(:job_id as uuid) as job_id

@@ -1,6 +1,7 @@
--- Finds one of the given children that cannot start, because this job or an ancestor holds the child's key in an
--- ordered queue. waits is true if each job from that holder down to this one waits for the next; waiting for the child
--- would then be a deadlock.
+-- Detects a deadlock between a job and its children in an ordered queue. Finds one of the given children that cannot
+-- start, because the job :job_id or one of its ancestors occupies the child's concurrency key until it ends. holder_id
+-- is the occupying job. waits is true if every job from that one down to :job_id waits for its child. Waiting for the
+-- found child would then never end.
 -- Locks: none.
 -- Indexes: job_pk, job_run_pk, job_wait_pk.
 with recursive ancestor (job_id, waits) as (

@@ -1,6 +1,6 @@
 -- Reads the state and the result or error of a job's children, in the order of the given names, and whether the wait
--- for each has timed out. A child with neither a run nor an outcome was purged. Once the results reach :max_bytes in
--- total, it omits those longer than :short_bytes.
+-- for each has timed out (late). A child with a row in neither job_run nor job_outcome was purged. Once the results
+-- reach :max_bytes in total, further results are omitted if they are longer than :short_bytes.
 -- Locks: none.
 -- Indexes: checkpoint_pk, job_run_pk, job_outcome_pk, job_wait_pk.
 select

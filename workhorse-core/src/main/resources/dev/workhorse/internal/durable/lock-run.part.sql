@@ -1,6 +1,7 @@
--- Locks the run of an attempt for key share, unless another transaction has locked it. It never waits: the holder may
--- be the handler's transaction, or wait for it, and PostgreSQL would not see the deadlock.
--- Defines held (job_id), which has a row if the run is now locked, and answer (stored, has_lease).
+-- Locks the job_run row of an attempt for key share, so that the attempt cannot end while the statement stores a step.
+-- If another transaction has locked the row, the part skips it and never waits. That other transaction may be the
+-- handler's own, or may be waiting for the handler's, and PostgreSQL could not detect such a deadlock.
+-- Defines held (job_id), which has a row if the lock was taken, and answer (stored, has_lease).
 given as (
   select cast(:job_id as uuid) as job_id, cast(:fence as bigint) as fence
 ),

@@ -1,5 +1,6 @@
--- Records that a failure job has undone steps of its dead letter, in a transaction that has run check-compensation.sql.
--- Locks: the link, which nobody else writes while the failure job is live.
+-- Flags a dead letter as compensated, which means that its failure handler has undone some of its steps. Run it in a
+-- transaction that has already run check-compensation.sql.
+-- Locks: the job_failure row, which nobody else writes until the failure handler's job has ended.
 -- Indexes: job_failure_pk.
 update workhorse.job_failure
 set compensated_at = workhorse.clock()

@@ -1,6 +1,7 @@
--- Deletes up to :max_rows requests to cancel children whose parent has ended. Returns the parents whose children must
--- now be cancelled: those that were cancelled, superseded or purged, but not those that succeeded or failed.
--- Locks: the requests; skips locked ones.
+-- Finds the ended jobs whose children must now be cancelled. Deletes up to :max_rows follow_up rows of the kind
+-- 'cancel-children' whose job has ended, and returns the jobs among them that were cancelled, superseded or purged. The
+-- children of jobs that succeeded or failed are not cancelled.
+-- Locks: the follow_up rows; skips locked ones.
 -- Indexes: follow_up_pk, job_run_pk, job_outcome_pk.
 with taken as materialized (
   select follow_up.id

@@ -1,5 +1,5 @@
--- Stores a handler's subscription to an event. It replaces one that differs or was ended, and leaves an equal one
--- unchanged.
+-- Stores a handler's subscription to an event. A stored subscription of the same event and job type is overwritten if
+-- it differs or was ended, and is otherwise left unchanged.
 -- Locks: that subscription only, so nodes that start together cannot deadlock.
 -- Index: subscription_pk.
 insert into workhorse.subscription (event, type, queue, filter, payload_fields, options, declared_at)

@@ -1,8 +1,10 @@
--- Extends the lease of a subscription that is stored as this node declares it. With :restoring, it also replaces one
--- that differs, if the nodes that declared that are gone. It never brings back a subscription that was ended.
--- Nodes of schema version 4 or earlier extend no lease. So a live worker of another release that has started since the
--- last change, and therefore declares what is stored, also keeps it.
--- Returns whether it was replaced, or no row if nothing changed.
+-- Periodically confirms a node's event subscription. If the stored subscription equals this node's declaration, its
+-- lease (declared_until) is extended. If it differs and :restoring is true, it is overwritten, but only once the nodes
+-- that declared the stored version are gone. A subscription that an operator has ended stays ended.
+-- Nodes of schema version 4 or earlier do not extend the lease. So a differing subscription is also kept while a worker
+-- of another release is live that has started since the last change, because that worker must have declared the stored
+-- version.
+-- Returns whether the subscription was overwritten, or no row if nothing changed.
 -- Locks: the subscription; skips it if it is locked.
 -- Indexes: subscription_pk; it scans worker, which is small.
 with moment as materialized (

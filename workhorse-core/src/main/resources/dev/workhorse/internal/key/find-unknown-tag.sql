@@ -1,5 +1,7 @@
--- Looks for a key that was hashed with a secret which this schema never had. It samples the keys of jobs and of events
--- with the lowest hashes, so its cost does not grow with the store. Keys of earlier releases have no tag and pass.
+-- Checks at startup whether any stored key was hashed with a secret that this schema does not know. Each key is stored
+-- with a tag that identifies its secret, and the statement returns an unknown tag, if it finds one. It samples only the
+-- 200 job keys and 200 event keys with the lowest hashes, so its cost does not grow with the tables. Keys stored by
+-- earlier releases have no tag and are ignored.
 -- Locks: none.
 -- Indexes: job_key_hash_uq, event_key_hash_uq, key_secret_pk.
 select sample.secret_tag
@@ -23,7 +25,7 @@ from (
 cross join workhorse.key_secret
 where key_secret.id = 1
   and sample.secret_tag <> all (key_secret.known_tags)
-  -- a secret is not yet among the known ones while only transactions have used it
+  -- This node's own secret may not be in known_tags yet, if it has only been used inside transactions.
   and sample.secret_tag <> :tag
   and coalesce(sample.held_until > workhorse.clock(), true)
 limit 1

@@ -1,4 +1,5 @@
--- Reads whether an earlier release stored the key that an event holds. Returns no row if the key is free.
+-- Finds the event that owns a dedupe key, and returns whether an earlier release of Workhorse stored that key. Returns
+-- no row if the key is free.
 -- Locks: none.
 -- Indexes: event_key_hash_uq.
 select secret_tag is null as older

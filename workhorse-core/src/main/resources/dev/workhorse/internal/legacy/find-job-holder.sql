@@ -1,4 +1,5 @@
--- Reads the job that holds a key, and whether an earlier release stored that key.
+-- Finds the job that owns a key, and returns its payload and whether an earlier release of Workhorse stored that key.
+-- Returns no row if the key is free.
 -- Locks: none.
 -- Indexes: job_key_hash_uq.
 select cast(payload as text) as payload, secret_tag is null as older

@@ -1,4 +1,5 @@
--- Reads the result of a linked job, which a list of links did not include. It is null if it was erased.
+-- Reads the result of a prerequisite or dependent job, for callers whose list of such jobs did not include it. Returns
+-- a null result if the job's data was erased, and no row if the job has no result.
 -- Locks: none.
 -- Index: job_outcome_pk.
 select cast(result as text) as result

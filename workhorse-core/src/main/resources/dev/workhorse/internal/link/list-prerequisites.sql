@@ -11,7 +11,7 @@ from (
     from workhorse.job_link
     where waiter_id = :id
       and place > cast(:after as integer)
-      -- Up to the cursor, the check has noted each job that did not succeed.
+      -- Up to the position job_waiter.checked, every prerequisite that did not succeed has job_link.ended set.
       and (
         :with_succeeded or ended is not null
         or place > coalesce((select checked from workhorse.job_waiter where job_id = :id), 0)
@@ -26,7 +26,7 @@ from (
 left join lateral (
   select
     \ir linked-outcome.part.sql,
-    -- The stored size comes first, because it is known without reading a large result.
+    -- Check the stored size first, because PostgreSQL knows it without reading a large result.
     case when pg_column_size(result) <= :max_bytes then
       case when octet_length(cast(result as text)) <= :max_bytes then cast(result as text) end
     end as result

@@ -1,9 +1,11 @@
--- Walks from the job :workflow_id to its parent, children, prerequisites and dependents, and on from those. A job that
--- another one has taken over from leads to that job. Needs "with recursive".
--- Defines walked (id, to_id, kind, twins, weight), nearest first. A row without a kind is a job, which may have been
--- removed, and may come twice. It stands for all its twins, if it has any: see fold_twins. Any other row is an edge
--- from a prerequisite to its waiter, or from a parent to its child. The walk stops once the weights add up to
--- :max_walked, which bounds its work.
+-- Collects the graph of the workflow around the job :workflow_id, by recursively following parents, children,
+-- prerequisites and dependents. If a redrive or a newer job has taken over from a job, the graph has that successor
+-- instead. The statement must begin with "with recursive".
+-- Defines walked (id, to_id, kind, twins, weight), nearest rows first:
+-- - A row whose kind is null is a job. It may have been removed, and may appear twice. If twins is set, the row
+--   represents all those interchangeable jobs (see fold_twins).
+-- - Any other row is an edge from a prerequisite to its dependent, or from a parent to its child.
+-- weight is the number of jobs or edges that a row counts for. The walk stops once the weights add up to :max_walked.
 walk (id, to_id, kind, twins, weight) as (
   select job.id, cast(null as uuid), cast(null as text), cast(null as uuid[]), 1
   from workhorse.job
@@ -34,7 +36,8 @@ walk (id, to_id, kind, twins, weight) as (
       ) as tie
       group by earlier, kind
     ) as near
-    -- Both bounds are the same, so twins are folded from whichever side the walk reaches them.
+    -- The threshold here and the one passed to fold_twins are both 100, so the same jobs are collapsed from whichever
+    -- side the walk reaches them.
     cross join lateral (
       select unnest(near.ids) as id, cast(null as uuid[]) as twins where cardinality(near.ids) <= 100
       union all
@@ -45,7 +48,7 @@ walk (id, to_id, kind, twins, weight) as (
       where cardinality(near.ids) > 100
     ) as twin
     cross join lateral workhorse.link_target(twin.id) as other
-    -- The links of a removed waiter stay until its next check.
+    -- Skip dependents that were removed: their job_link rows stay until the next dependency check.
     where near.cut or near.earlier or near.kind = 'child' or (select true from workhorse.job where job.id = other.id)
     offset 0
   ) as edge (other_id, earlier, kind, twins, cut)

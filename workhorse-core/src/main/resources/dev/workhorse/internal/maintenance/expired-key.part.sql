@@ -1,6 +1,6 @@
--- Whether job has an expired key that maintenance frees. Idempotency and throttle keys are always freed. A debounce key
--- stays while its job is live, so that a late request finds the job. It also stays on a dead letter, so that a later
--- request is recorded as newer.
+-- A condition on a row of job: its key has expired, and maintenance may free the key. Expired idempotency and throttle
+-- keys are always freed. An expired debounce key is kept while its job is live, so that a late request finds the job.
+-- It is also kept on a dead letter, so that a later request is recorded as the dead letter's successor.
 (
   case when job.key_hash is not null then job.key_expires_at <= (select workhorse.clock()) end
   and (

@@ -1,4 +1,5 @@
--- Lists the next jobs after a cursor that still hold a key whose ttl or window is over.
+-- Lists the next page of jobs that still own a key although its time to live or its window has expired, so that
+-- maintenance can free the keys.
 -- Locks: none.
 -- Index: job_key_expiry_idx.
 select job.key_expires_at as at, job.id

@@ -1,4 +1,5 @@
--- Lists the next finished jobs of one state after a cursor whose own retention, set by their handler, is over.
+-- Lists the next page of finished jobs in one state that maintenance may delete, because the retention set by their
+-- handler (keep_until) is over.
 -- Locks: none.
 -- Index: job_outcome_kept_idx.
 select job_outcome.keep_until as at, job_outcome.job_id as id

@@ -1,5 +1,5 @@
--- Lists the next finished jobs of one state after a cursor that have no retention of their own and are older than the
--- retention of that state.
+-- Lists the next page of finished jobs in one state that maintenance may delete, because they are older than the
+-- default retention of that state. Jobs whose handler set a retention (keep_until) are left out.
 -- Locks: none.
 -- Index: job_outcome_finished_idx.
 select job_outcome.finished_at as at, job_outcome.job_id as id

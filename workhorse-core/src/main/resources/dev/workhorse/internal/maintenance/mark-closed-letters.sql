@@ -1,6 +1,7 @@
--- Marks those of the next dead letters before a cursor that have a successor. Returns the next cursor and how many it
--- has marked, or no row at the end of the letters.
--- Locks: their outcomes; skips locked ones.
+-- Sets taken_over on dead letters whose work a redrive or a newer job has taken over, so that counts can skip them by
+-- index. Handles the next 1,000 dead letters before the cursor. Returns the next cursor and how many rows were flagged,
+-- or no row after the last page.
+-- Locks: their job_outcome rows; skips locked ones.
 -- Indexes: job_outcome_pending_idx, job_outcome_pk, job_pk, job_event_pk.
 with letter as materialized (
   select id, finished_at, closed

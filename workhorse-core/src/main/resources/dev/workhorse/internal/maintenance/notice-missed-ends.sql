@@ -1,6 +1,7 @@
--- Backs up the trigger notice_end, which does not fire under session_replication_role = replica. Looks at up to
--- :max_jobs watched jobs after a cursor, and adds a notice for each whose watched run is gone. A second notice for a
--- job is harmless. Returns the next cursor, or no row at the end.
+-- A safety net for dependent jobs, in case the trigger notice_end did not report that a prerequisite has ended. The
+-- trigger does not fire under session_replication_role = replica. The statement checks the next :max_jobs prerequisites
+-- that dependents are watching, and inserts a link_notice for each that no longer has a watched job_run row. A
+-- duplicate notice is harmless. Returns the next cursor, or no row after the last page.
 -- Locks no existing row. Indexes: job_waiter_watched_idx, job_run_pk.
 with recursive seen (job_id, step) as (
   select cast(:after as uuid), 0

@@ -1,4 +1,4 @@
--- Deletes up to :max_rows counts whose retention is over.
+-- Deletes up to :max_rows per-minute activity counts whose retention is over.
 -- Locks: the deleted rows.
 -- Index: activity_pk.
 delete from workhorse.activity

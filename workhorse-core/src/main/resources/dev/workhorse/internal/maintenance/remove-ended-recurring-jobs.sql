@@ -1,5 +1,6 @@
--- Deletes up to :max_rows recurring jobs that were made at run time and have ended. Each stays after its end as long as
--- a succeeded job would, and until the retention of its last job is over. A paused one stays, as a lapsed one does.
+-- Deletes up to :max_rows recurring jobs that the application created at run time and whose end date (runs_until) has
+-- passed. Such a recurring job is kept for :retention_ms after its end date, which is the retention of succeeded jobs,
+-- and until the retention of its last job is over. Paused recurring jobs are never deleted here.
 -- Locks: the recurring jobs; skips locked ones.
 -- Indexes: recurring_job_pk, job_run_pk, job_outcome_pk; it scans recurring_job to find them.
 delete from workhorse.recurring_job

@@ -1,5 +1,6 @@
--- Removes up to :max_rows entries of bulk actions whose retention is over, and those actions that have none left.
--- Locks: the actions, skipping locked ones, and their entries.
+-- Deletes bulk actions whose retention is over, in steps: up to :max_rows of their bulk_action_job rows per call, and
+-- an action itself once it has no such rows left.
+-- Locks: the actions, skipping locked ones, and their bulk_action_job rows.
 -- Index: bulk_action_job_pk. It scans bulk_action, which is small.
 with expired as materialized (
   select id from workhorse.bulk_action

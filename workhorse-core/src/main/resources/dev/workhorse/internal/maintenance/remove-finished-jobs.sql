@@ -1,13 +1,13 @@
 -- Deletes those of the given finished jobs whose retention is over, with their outcomes, steps, signals, progress and
--- history. A key goes with its job. Returns how many jobs it has deleted, and how many expired keys with them.
+-- history. Deleting a job frees its key. Returns how many jobs were deleted, and how many of them had an expired key.
 -- It keeps:
 -- - a job whose idempotency, debounce or throttle key has not expired;
 -- - a child whose parent is live or has failed;
 -- - a job that a redrive created, for 14 days, so that a repeated redrive finds it;
 -- - the last job of a recurring job;
 -- - a job that a dependent or a callback still needs;
--- - a dead letter whose failure job is open;
--- - a job that took over from one that is locked, which must first learn what became of its work.
+-- - a dead letter whose failure handler has not finished (see failure_state);
+-- - a redrive or newer job whose predecessor is locked, so that bridge_successors cannot update the predecessor.
 -- Locks: the jobs, then those that they took over from and the children that outlive them; skips locked ones.
 -- Indexes: job_outcome_pk, job_pk, job_run_pk, job_child_uq, recurring_job_pk, event_job_idx, job_origin_heir_idx,
 -- and the primary keys of the other tables.
@@ -67,7 +67,8 @@ old as materialized (
     ))))
   )
 ),
--- Children that outlive a replaced or cancelled parent must still know that they are not to be recovered.
+-- If a child outlives its replaced or cancelled parent, record that in the child, so that it is still not retried or
+-- redriven.
 orphan as (
   update workhorse.job
   set newer_id = workhorse.successor(job.parent_id),

@@ -1,5 +1,6 @@
--- Deletes up to :max_rows rate counters of schema version 1 nodes that have refilled completely.
--- Locks: the counters; skips locked ones.
+-- Deletes up to :max_rows rows of start_rate, the token buckets with which nodes of schema version 1 enforce rate
+-- limits. Only buckets that have refilled completely are deleted, since those mean the same as no row.
+-- Locks: the deleted rows; skips locked ones.
 -- Index: start_rate_pk; it scans that table to find them.
 with unused as materialized (
   select start_rate.queue, start_rate.concurrency_key

@@ -1,5 +1,5 @@
--- Scans up to :max_rows signals after a cursor, and deletes those that arrived while their job was being removed or
--- erased. Returns the next cursor, or no row at the end of the table.
+-- Scans up to :max_rows signals after a cursor, and deletes those that were left behind because they arrived while
+-- their job was being deleted or erased. Returns the next cursor, or no row at the end of the table.
 -- Locks: the deleted signals; skips locked ones.
 -- Indexes: event_job_idx, job_pk.
 with seen as materialized (

@@ -1,5 +1,6 @@
--- Deletes up to :max_rows notes about purged jobs. They are kept as long as failed jobs.
--- Locks: the notes; skips locked ones.
+-- Deletes up to :max_rows of the job_event rows that record who purged a job. These rows outlive their job, and are
+-- kept as long as failed jobs are.
+-- Locks: the deleted rows; skips locked ones.
 -- Index: job_event_purged_idx.
 with old as materialized (
   select job_event.job_id, job_event.id

@@ -1,4 +1,5 @@
--- Stores the set-up of a node, and removes those of nodes that are gone.
+-- Stores a node's retention settings and configuration warnings, for the operators' page. Also deletes the rows of
+-- nodes that have stopped reporting.
 -- Locks: the node's row, and the removed ones; skips locked ones.
 -- Index: node_setup_pk. It scans node_setup, which is small.
 with gone as materialized (

@@ -1,8 +1,8 @@
--- When the next run of a recurring job with a fixed delay is due, as a query.
+-- A subquery for the time (due_at) at which the next run of a recurring job with a fixed delay is due. ended_at is the
+-- time from which the delay counts: the end of the last run, or null before the first run. If the last job was removed
+-- before a node noticed its end, ended_at is the current time. Returns no row while the last job is unfinished, or if
+-- the recurring job has no fixed delay.
 -- Expects schedule, a row of recurring_job, and moment.at.
--- ended_at is the time that the delay counts from, or null before the first run. If the last job was removed before a
--- node noticed its end, that is the present. It returns no row while the last job is live, and
--- none for other recurring jobs.
 select
   last_run.ended_at,
   greatest(schedule.next_at, schedule.runs_from, last_run.ended_at + make_interval(secs => schedule.every_s)) as due_at

@@ -1,8 +1,9 @@
--- Holds those of the given jobs that are occurrences of a schedule which may not overlap. They were just retried or
--- redriven, and wait until release-occurrences.sql finds the schedule idle.
--- It also holds the occurrences that come after them in their concurrency key and were never claimed, so that all run
--- in the order of that key.
--- Locks: runs that this transaction has inserted, and those later runs; skips locked ones.
+-- Keeps retried or redriven occurrences of a recurring job from overlapping with its other runs. Blocks those of the
+-- given jobs whose recurring job forbids overlap, until release-occurrences.sql finds that no other occurrence is live.
+-- Later occurrences with the same concurrency key that were never claimed are blocked too, so that all of them run in
+-- the order of that key.
+-- Locks: the job_run rows that this transaction has just inserted, and those of the later occurrences; skips locked
+-- ones.
 -- Indexes: job_pk, job_run_pk, job_run_schedule_idx, recurring_job_pk, removed_recurring_job_pk.
 with recovered as materialized (
   select job.of_schedule, run.*

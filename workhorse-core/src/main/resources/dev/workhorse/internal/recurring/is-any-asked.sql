@@ -1,4 +1,5 @@
--- Returns whether an operator has asked to run a recurring job now. It is much quicker to plan than take-due.sql.
+-- A cheap pre-check that returns whether an operator has asked to run any recurring job now. It is much quicker to plan
+-- than take-due.sql.
 -- Locks: none.
 -- Index: recurring_job_next_idx.
 select exists (

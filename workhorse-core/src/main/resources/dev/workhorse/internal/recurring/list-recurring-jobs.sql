@@ -1,5 +1,6 @@
--- Lists recurring jobs by name, starting at :from, with the state of the last job of each. With :troubled it lists only
--- those that are late or unsuccessful, unless they are paused, have ended or their declaration has lapsed.
+-- Lists recurring jobs by name, starting at :from, each with the state of its last job. With :troubled, it lists only
+-- those that are late or unsuccessful, and leaves out those that are paused, have ended, or are no longer declared by
+-- any node.
 -- Locks: none.
 -- Indexes: recurring_job_pk, job_run_pk, job_outcome_pk.
 select

@@ -1,5 +1,5 @@
--- Whether late-or-unsuccessful.part.sql can hold, as a condition. It spares most schedules the lookup of their last
--- job.
+-- A cheap pre-check for late-or-unsuccessful.part.sql: a condition that is false if the recurring job can be neither
+-- late nor unsuccessful. It saves looking up the last job of most recurring jobs.
 -- Expects schedule, a row of recurring_job.
 (
   schedule.next_at < (select workhorse.clock()) - interval '1 minute'

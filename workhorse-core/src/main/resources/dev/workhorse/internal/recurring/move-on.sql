@@ -1,8 +1,10 @@
--- Moves recurring jobs on to their next planned times, and records what became of the occurrences that were due. Pauses
--- one whose next time cannot be computed. The outcome is null if no occurrence was due after all.
--- A new job supersedes the last one if that has not begun or waits for a retry. If the last one was due, the new job
--- inherits its position in the queue. unsuccessful_since keeps the first occurrence that did not succeed until a later
--- one does; occurrences that may overlap count only once they have ended.
+-- Advances recurring jobs to their next planned times, after the caller has created or skipped the occurrences that
+-- were due. :outcomes says what happened to each, and is null if no occurrence was due after all. A recurring job whose
+-- next time cannot be computed is paused.
+-- A new occurrence supersedes the previous one (:waiting_ids) if that has not started or is waiting for a retry. If the
+-- previous one was already due, the new one inherits its position in the queue.
+-- unsuccessful_since keeps the planned time of the first unsuccessful occurrence, until a later one succeeds. If
+-- overlap is allowed, an occurrence counts as unsuccessful only once it has ended.
 -- Locks: the caller has locked the recurring jobs and the jobs to supersede, with take-due.sql.
 -- Indexes: recurring_job_pk, job_outcome_pk, job_run_pk, job_pk.
 with moved as materialized (

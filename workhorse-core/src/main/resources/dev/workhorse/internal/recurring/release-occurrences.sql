@@ -1,7 +1,9 @@
--- Releases the oldest held occurrence of each schedule that has no other live job and no lingering handler. Returns the
--- queue of each. Held occurrences whose type or payload differs from that of the schedule's last job are superseded by
--- that job, so that old content never runs after newer content.
--- Locks: the runs that it releases, and the jobs and runs that it supersedes; skips locked ones.
+-- Lets retried or redriven occurrences of recurring jobs run, one at a time; hold-occurrences.sql has blocked them. For
+-- each recurring job that has no other live job and no lingering handler, it releases the oldest blocked occurrence and
+-- returns its queue.
+-- A blocked occurrence whose type or payload differs from that of the recurring job's last job is superseded by that
+-- job instead, so that old content never runs after newer content.
+-- Locks: the job_run rows that it releases, and both rows of each job that it supersedes; skips locked ones.
 -- Indexes: job_run_schedule_idx, job_run_pk, job_pk, recurring_job_pk.
 with idle as materialized (
   select recovered.schedule, last_job.id as last_job_id
@@ -72,6 +74,6 @@ releasing as materialized (
 \ir ../state/release.part.sql
 from releasing
 where job_run.job_id = releasing.job_id
-  -- with the join alone, a plan made for an empty table reads all runs
+  -- This repeats the join condition. Without it, a plan cached while job_run was empty would read the whole table.
   and job_run.job_id = any (array(select releasing.job_id from releasing))
 returning job_run.queue

@@ -13,7 +13,8 @@ remembered as (
   select removed.name, removed.last_job_id
   from removed
   where removed.last_job_id is not null
-    -- The name may be personal data, and an erased job has ended.
+    -- Do not keep the name if the last job was erased: the name may be personal data, and an erased job has ended
+    -- anyway.
     and (select options -> 'erased' is not null from workhorse.job where id = removed.last_job_id) is not true
   on conflict (name) do update
   set last_job_id = excluded.last_job_id

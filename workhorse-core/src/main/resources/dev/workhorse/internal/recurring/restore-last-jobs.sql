@@ -1,5 +1,7 @@
--- Gives recurring jobs that were removed earlier their last jobs back, so that their runs do not overlap. This is a
--- statement of its own, because the snapshot of store-recurring-jobs.sql misses a removal that it has waited for.
+-- When a recurring job is created again under the name of a deleted one, restores its last_job_id from
+-- removed_recurring_job, so that its next run does not overlap with that job. This is not part of
+-- store-recurring-jobs.sql, because the snapshot of that statement does not see a deletion that the statement had to
+-- wait for.
 -- Locks: the caller has locked the recurring jobs.
 -- Indexes: removed_recurring_job_pk, job_pk, recurring_job_pk.
 update workhorse.recurring_job

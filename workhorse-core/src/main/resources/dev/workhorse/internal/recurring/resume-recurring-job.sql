@@ -1,5 +1,5 @@
 -- Resumes a paused recurring job at :next_at, or earlier if an operator has requested a run. Returns no row if it is
--- not paused. :next_at is null for one that has ended.
+-- not paused. :next_at is null if the recurring job has no further runs.
 -- Locks: the recurring job.
 -- Index: recurring_job_pk.
 update workhorse.recurring_job

@@ -1,5 +1,5 @@
--- The runs of the schedule of_schedule that are not held, as a query: its last job, and recovered occurrences. It
--- returns a recovered last job twice.
+-- A subquery for the job_run rows of the recurring job named of_schedule that are not blocked: its last job, and its
+-- retried or redriven occurrences. If the last job is itself retried or redriven, it is returned twice.
 select job_run.*
 from workhorse.job_run
 where job_run.job_id = coalesce(

@@ -1,6 +1,7 @@
--- The state of a recurring job's last job, when its next is due, and since when it has had no success, as a query. With
--- a fixed delay, no next run replaces one that retries, so that counts as unsuccessful at once.
--- Expects schedule, a row of recurring_job, job_outcome, that of its last job if there is one, and moment.at.
+-- A subquery for the status of a recurring job: the state of its last job, when its next run is due, and since when it
+-- has had no success. With a fixed delay, a last job that is retrying counts as unsuccessful at once, because no next
+-- run will replace it.
+-- Expects schedule, a row of recurring_job; job_outcome, the outcome of its last job or nulls; and moment.at.
 select
   coalesce(
     job_outcome.state, (select cast(state as text) from workhorse.job_run where job_id = schedule.last_job_id)

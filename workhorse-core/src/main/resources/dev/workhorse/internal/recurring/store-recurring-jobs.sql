@@ -1,13 +1,13 @@
--- Inserts or updates recurring jobs that a node declares, or that the application puts at run time. Returns the number
--- of stored rows.
--- - With :newest, as when a node starts, it replaces any stored row. Otherwise it replaces only a row with the same
---   declarer, or one whose declaration has lapsed.
--- - The next planned time changes only with the schedule, and never while it is due or paused, so a deployment misses
---   no run.
--- - A start that has only just passed (just_started_at) still gets its run, unless it has had it. The second of slack
---   covers a start that the application has rounded since.
--- - Above read committed, it fails if one was removed since the snapshot, which would hide its last job from
---   restore-last-jobs.sql.
+-- Inserts or updates recurring jobs, which a node declares in its code or the application creates at run time. Returns
+-- the number of stored rows.
+-- - With :newest, as when a node starts, any stored row is overwritten. Otherwise a row is overwritten only if the same
+--   node declared it, or if its declaration has expired.
+-- - The next planned time changes only if the schedule changes, and never while the recurring job is due or paused. So
+--   a deployment misses no run.
+-- - If the start date has only just passed (just_started_at), the run at that time still happens, unless it has already
+--   happened. That comparison allows one second, because the application may have rounded the start date since.
+-- - Under REPEATABLE READ or SERIALIZABLE, the statement fails if one of the recurring jobs was deleted after the
+--   snapshot, because restore-last-jobs.sql would not see its last job.
 -- Locks: the recurring jobs, in name order.
 -- Index: recurring_job_pk.
 insert into workhorse.recurring_job (

@@ -1,17 +1,21 @@
--- Locks and returns recurring jobs that are due, longest due first: those created at run time and those that this node
--- declares. With :only_asked, takes only those that an operator asked to run now. With :ahead_ms, takes only those that
--- have no live job.
--- Leaves a recurring job that changed after the statement began to the next round, because its last job may be
--- invisible here.
--- Leaves a recurring job whose last job has an expired lease until that is recovered. While no live node handles its
--- type, one that does not catch up stays due until it is late.
--- Unless occurrences may overlap, running tells whether an earlier one runs or its handler lingers. waiting_id names a
--- last job that has not begun or waits for a retry, which the new job will supersede and whose previous time it takes.
--- With a fixed delay, next_at only says when to look. Its run is due at delayed_due_at, and supersedes no job unless an
--- operator asked for it, or the schedule has left that job behind in a queue or type that no live node serves.
--- earlier_one_runs tells whether a handler lingers, or a recovered occurrence is past its backoff.
--- Locks: the recurring jobs, then such last jobs and their runs, so that no claim begins them, and runs of recovered
--- occurrences. Skips locked ones; a last job that is locked counts as running.
+-- Locks and returns the recurring jobs that are due, earliest first, so that the caller can create their next
+-- occurrences. Covers those created at run time and those that this node declares. With :only_asked, it takes only
+-- those that an operator asked to run now. With :ahead_ms, it looks that far ahead, and takes only those that have no
+-- live job.
+-- A due recurring job is left for a later call:
+-- - if it changed after the statement began, because its last job may be invisible to this snapshot;
+-- - if its last job has an expired lease, until that lease is recovered;
+-- - if no live node handles its type and it does not catch up on missed runs, until it is :late_ms late.
+-- Unless overlap is allowed, running says whether an earlier occurrence or its lingering handler still runs. waiting_id
+-- is the last job if that has not started or waits for a retry. The new occurrence supersedes that job, and takes over
+-- its value of previous.
+-- With a fixed delay, next_at only says when to check again, and the run is due at delayed_due_at. That run supersedes
+-- the last job only if an operator asked for the run, or if the recurring job has changed its queue or type and no live
+-- node can run the last job. earlier_one_runs says whether a lingering handler runs, or a retried or redriven
+-- occurrence is past its retry delay.
+-- Locks: the recurring jobs; then the job and job_run rows of the last jobs to supersede, so that no claim starts them;
+-- and the job_run rows of retried or redriven occurrences. Skips locked ones. A last job that is locked counts as
+-- running.
 -- Indexes: recurring_job_next_idx, recurring_job_pk, job_run_pk, job_run_schedule_idx, job_pk, job_outcome_pk.
 with moment as materialized (
   select workhorse.clock() + cast(:ahead_ms as bigint) * interval '1 millisecond' as at
@@ -55,7 +59,7 @@ locked as materialized (
   limit :max_rows
   for update of recurring_job skip locked
 ),
--- Stops once the payloads fill the given bytes. Compressed ones are estimated from above, without reading them.
+-- Stops once the payloads add up to :max_bytes. The size of a compressed payload is overestimated, to avoid reading it.
 due as materialized (
   select schedule.*, delayed.ended_at, delayed.due_at as delayed_due_at
   from (
@@ -100,7 +104,8 @@ waiting as materialized (
       )
     )
 ),
--- An earlier occurrence that was recovered and is in its backoff gives way too: it is held again.
+-- A retried or redriven earlier occurrence that is waiting out a retry delay is blocked again, so that the new
+-- occurrence goes first.
 held as (
   \ir ../state/block.part.sql,
       holds_key = false

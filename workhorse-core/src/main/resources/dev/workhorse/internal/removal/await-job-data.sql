@@ -1,5 +1,6 @@
--- Waits for the row that try-lock-job-data.sql has found busy.
--- Locks: that event, wait or run.
+-- Waits for and locks a row that an erasure needs, after try-lock-job-data.sql has found the row locked by another
+-- transaction.
+-- Locks: that row of event, job_wait or job_run.
 -- Indexes: event_pk, job_wait_pk, job_run_pk.
 select case
   when cast(:event_id as uuid) is not null

@@ -1,7 +1,8 @@
--- Cancels those of the given jobs that are live, and returns those that were claimed. Unlike cancel-job.sql, it keeps
--- their keys held, and ends a running job at once, so that its handler can store nothing more. That handler counts as
--- lingering until it returns. No child and no predecessor needs attention, because they are among the given jobs.
--- Locks: the caller has locked the jobs and their runs.
+-- Cancels the unfinished jobs among those that are about to be erased, and returns the ones that a worker had claimed.
+-- Unlike cancel-job.sql, it does not free their keys, and it ends a running job at once, so that its handler can store
+-- nothing more. That handler is recorded in lingering_handler until it returns.
+-- Children, and earlier jobs of the same key, need no special handling, because they are among the given jobs.
+-- Locks: the caller has locked the jobs and their job_run rows.
 -- Indexes: job_pk, job_run_pk.
 with moment as materialized (
   select workhorse.clock() as at

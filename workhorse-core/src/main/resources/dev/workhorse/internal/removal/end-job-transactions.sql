@@ -1,4 +1,5 @@
--- Terminates the sessions in which a handler of a job has an open transaction. Returns one row for each.
+-- Terminates the database sessions in which a handler of the given job has an open transaction. Returns one row per
+-- session, which tells whether this role was allowed to terminate it.
 -- Locks: none.
 -- Indexes: job_run_pk, lingering_handler_pk. Reads pg_locks.
 select workhorse.end_transactions(array(

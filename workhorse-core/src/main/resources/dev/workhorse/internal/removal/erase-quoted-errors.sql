@@ -1,5 +1,6 @@
--- Removes the message and the stack trace from the errors of job :id that one of the children :child_names caused.
--- fatalChildren is written out, because errors of schema version 1 name the child only in their message.
+-- Part of an erasure: removes the message and the stack trace from those errors of the parent job :id that were caused
+-- by one of its erased children, :child_names, since they may quote the child's data. The member fatalChildren is
+-- stored explicitly, because errors of schema version 1 name the child only in the message that is removed.
 -- Locks: the caller has locked the job.
 -- Indexes: job_event_pk, job_outcome_pk.
 with replacement as (

@@ -1,6 +1,6 @@
--- Defines family (id): the jobs of root (id), and at any depth the jobs and events that are erased with them. It
--- includes ids of removed ones, which may have left relatives or a purge note. The statement begins with
--- "with recursive".
+-- Defines family (id): the jobs in root (id), plus all related jobs and events, at any depth, that an erasure must
+-- erase with them. It includes the ids of removed jobs, because those may still have related jobs, or a history entry
+-- that records their purge. The statement must begin with "with recursive".
 family (id) as (
   select root.id from root
   union
@@ -13,8 +13,8 @@ family (id) as (
     union all
     select cast(job.event ->> 'id' as uuid) from workhorse.job where job.id = given.id
     union all
-    -- The started job that has passed its key on to this one. Once it has ended, after_id names it only until a
-    -- promotion, so it must still have a run.
+    -- The earlier job of the same key, for which this job waits. after_id can still name that job briefly after it has
+    -- ended, so check that it has a job_run row.
     select (select before.job_id from workhorse.job_run as before where before.job_id = job_run.after_id)
     from workhorse.job_run
     where job_run.job_id = given.id

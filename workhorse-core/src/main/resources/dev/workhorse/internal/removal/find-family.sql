@@ -1,4 +1,4 @@
--- Lists the given jobs and the jobs and events that are erased with them.
+-- Lists the given jobs, plus the related jobs and events that an erasure must erase with them (see family.part.sql).
 -- Locks: none.
 -- Indexes: job_pk, job_child_uq, job_run_pk, checkpoint_pk, job_event_pk, job_failure_pk, job_link_pk,
 -- event_emitter_idx, job_origin_pk.

@@ -1,6 +1,7 @@
--- Waits until one job can be changed. Only a job that is to be deleted needs the lock that its dependents' requests
--- block, and a running one is never deleted.
--- Locks: the job, then its run.
+-- Waits for and locks one job that is to be changed or, with :deletes, deleted. A job to be deleted is locked "for
+-- update", which conflicts with the key share lock of requests that name the job as a prerequisite. Any other job gets
+-- the weaker "for no key update", and so does a running job, which is never deleted.
+-- Locks: the job, then its job_run row.
 -- Indexes: job_pk, job_run_pk.
 with locked as materialized (
   select case

@@ -1,7 +1,8 @@
--- Waits for a job, unless it waits behind a started one, and returns whether it does. Those two must be locked
--- together. A job gets behind another only when it is accepted.
--- Locks: the job, then its run.
--- Indexes: job_pk, job_run_pk. With "<>", the planner could read all of job_run_after_uq.
+-- Waits for and locks one job, unless that job is waiting for an earlier job of its key to end. In that case it locks
+-- nothing and returns behind = true, because the two jobs must be locked together. The check needs no lock, since a job
+-- is put behind another only when it is accepted.
+-- Locks: the job, then its job_run row.
+-- Indexes: job_pk, job_run_pk. With "<>" instead of nullif, the planner could read all of job_run_after_uq.
 select seen.behind, case
   when seen.behind then false
   when (select true from workhorse.job where id = :id for no key update)

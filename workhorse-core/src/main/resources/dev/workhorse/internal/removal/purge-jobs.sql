@@ -1,7 +1,8 @@
--- Removes those of the given jobs that are not running, with their keys, steps and history. Leaves a note of who
--- purged each and why, and returns how many it removed. Requests follow-ups for their
--- parents, their children and the jobs behind them. If a job waited behind a started one, its key returns to that job.
--- Locks: the jobs, skipping locked ones; then their runs. The caller has locked any job that they wait behind.
+-- Purges those of the given jobs that are not running: deletes them with their keys, steps and history, and leaves one
+-- history entry that says who purged each job and why. Returns how many jobs were deleted.
+-- Inserts follow_up rows to wake their parents and the jobs that waited for them to end, and to cancel their children.
+-- If a purged job was waiting for an earlier job of its key, the key goes back to that earlier job.
+-- Locks: the jobs, skipping locked ones; then their job_run rows. The caller has locked those earlier jobs.
 -- Indexes: job_pk, job_run_pk, job_origin_heir_idx.
 with moment as materialized (
   select workhorse.clock() as at

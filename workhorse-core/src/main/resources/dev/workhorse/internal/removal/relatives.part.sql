@@ -1,9 +1,11 @@
--- The jobs and events that hold data of the job or event given.id. An id may be null, or no longer stored.
+-- A subquery for the ids of the jobs and events that may contain data of the job or event given.id, and so must be
+-- erased with it. It returns only direct relatives. An id may be null, or belong to a job that is no longer stored.
 select job.id from workhorse.job where job.parent_id = given.id
 union all
 select job_link.job_id from workhorse.job_link where job_link.waiter_id = given.id and job_link.own
 union all
--- Redrives and failure jobs have the payload of their dead letter, so these relations count in both directions.
+-- A redrive and a failure handler's job have the payload of their dead letter, so these relations count in both
+-- directions.
 select cast(details ->> 'as' as uuid) from workhorse.job_event where job_id = given.id and kind = 'redriven'
 union all
 select job_failure.failure_job_id from workhorse.job_failure where job_failure.job_id = given.id

@@ -1,4 +1,5 @@
--- The rows of event that are erased for given.id, a member of a family: the signals of a job, or the event itself.
+-- A subquery for the rows of the event table that an erasure must clear for given.id. If that id is a job's, these are
+-- the job's signals. If it is an event's, it is the event itself.
 select event.id from workhorse.event where event.job_id = given.id
 union all
 select event.id from workhorse.event where event.id = given.id

@@ -1,6 +1,8 @@
--- Tries to lock the rows that an erasure changes besides the given jobs. Returns the first that another transaction
--- holds: an event, a wait, or else the run, which a handler's step locks more weakly than JobLocks does.
--- Locks: each job's run for update, its waits and its signals, and the given events. Never waits.
+-- Tries to lock the rows that an erasure changes besides the given jobs themselves. Returns the first row that another
+-- transaction has locked, or no row if all are locked now. event_id names a locked event, and wait_name a locked wait.
+-- If both are null, the job_run row is locked. That can happen although the caller has locked the job, because only
+-- "for update" conflicts with the key share lock of a handler that is storing a step.
+-- Locks: each job's job_run row for update, its waits and its signals, and the given events. Never waits.
 -- Indexes: job_pk, job_run_pk, job_wait_pk, event_pk, event_job_idx.
 select given.id as job_id, busy.event_id, busy.wait_name
 from unnest(cast(:ids as uuid[])) as given (id)

@@ -1,6 +1,7 @@
--- Tries to lock the given jobs in order, each with the started job that it waits behind, as lock-job.sql does. Stops at
--- the first for which another transaction holds a lock. Returns that job, and how many of the given jobs are locked.
--- Locks: each job, then its run. Never waits.
+-- Tries to lock the given jobs in order, in the same lock modes as lock-job.sql. If a job waits for an earlier job of
+-- its key, that earlier job is locked too. Stops at the first job that another transaction has locked, and returns it,
+-- with the number of given jobs locked so far. Returns no row if all are locked.
+-- Locks: each job, then its job_run row. Never waits.
 -- Indexes: job_pk, job_run_pk. With "<>" instead of nullif, the planner could read all of job_run_after_uq.
 select needed.id, needed.deletes, needed.ord - 1 as locked
 from (

@@ -1,5 +1,7 @@
--- Holds jobs until release.part.sql releases them. A held job waits behind itself, so no promotion makes it ready.
--- The statement continues with further assignments, where and returning.
+-- Blocks jobs until release.part.sql releases them. It is used for jobs that wait for their prerequisites, and for
+-- occurrences of a recurring job that must not overlap. A blocked job is stored as waiting for itself (after_id =
+-- job_id), so promote-jobs.sql never makes it ready.
+-- The including statement adds any further assignments, and the clauses "where" and "returning".
 update workhorse.job_run
 set state = 'waiting',
     after_id = job_run.job_id

@@ -1,14 +1,15 @@
--- Ends jobs: replaces each run by an outcome, writes the history, and requests the follow-ups. Every job that fails, is
--- cancelled or is superseded ends here. Deleting the run takes the lease from a handler that still runs. A job that
--- fails gets a failure job, if its type has a failure handler.
--- Statements that record only successes include just its core, store-outcome.part.sql.
+-- Ends jobs: replaces each job_run row by a job_outcome row, writes the history, and inserts the follow_up rows that
+-- wake waiting jobs and cancel children. Every job that fails, is cancelled or is superseded ends here. Deleting the
+-- job_run row takes the lease from a handler that still runs. A job that fails gets a job that runs its failure
+-- handler, if its type has one.
+-- Statements that record only successes include just the core of this part, store-outcome.part.sql.
 --
--- Expects ending, with one row for each run, which the statement has locked:
---   row_id or job_id  the run's ctid or the job's id, not both. A ctid misses a row that changed after the statement
+-- Expects ending, with one row for each job_run row, which the statement has locked:
+--   row_id or job_id  that row's ctid or the job's id, not both. A ctid misses a row that changed after the statement
 --                     began, so use the id if the statement waited for its lock.
 --   state, at         succeeded, failed, cancelled or superseded, and the current time
 -- and optionally:
---   attempt           how many attempts count; by default the run's number
+--   attempt           how many attempts count; by default job_run.attempt
 --   result, error     the error of a cancelled job says who asked and why; that of a superseded job is its last failure
 --   keep_until        when retention may remove the job; by default the store's setting applies
 --   parent_id         the parent to wake
@@ -22,7 +23,7 @@ end_follow_up as (
   from ended
   where ended.parent_id is not null
   union all
-  -- Whoever cancels a job sees to its children.
+  -- Only superseded jobs need this. A statement that cancels a job takes care of the children itself.
   select ended.job_id, 'cancel-children'
   from ended
   where ended.state = 'superseded'

@@ -1,7 +1,8 @@
--- Inserts jobs. Each also needs a run, from insert-run.part.sql.
--- Expects new_job (id, queue, type, payload, priority, options, created_at), and optionally the columns of defaults. A
--- key expires hold_ms after created_at, or when its slot of slot_ms ends.
--- The statement continues with on conflict and returning.
+-- Inserts rows into job. Each new job also needs a row in job_run, from insert-run.part.sql.
+-- Expects new_job (id, queue, type, payload, priority, options, created_at), and optionally any column of the subquery
+-- "defaults" below. A job's key expires hold_ms milliseconds after created_at or, if slot_ms is set, at the end of the
+-- fixed time slot of that length.
+-- The including statement adds the clauses "on conflict" and "returning".
 insert into workhorse.job (
   id, queue, type, payload, priority, concurrency_key, run_at, tags, options, trace_context, created_at, due_at,
   key_hash, key_mode, key_scope, key_preview, key_length, key_fingerprint, key_window_ms, key_exclusive, key_expires_at,

@@ -1,5 +1,7 @@
--- Removes jobs that are not running, without an outcome. The statement removes their steps and history.
--- Expects purging (id), whose jobs the statement has locked. Waits for their runs, and leaves those that were claimed.
+-- Deletes jobs that are not running from job_run and job, without storing an outcome. The including statement must
+-- delete their steps and history.
+-- Expects purging (id), whose job rows the statement has locked. The part waits for locks on their job_run rows, and
+-- skips jobs that were claimed meanwhile.
 -- Defines removed (job_id, after_id, next_id) and gone (id, key_hash, key_mode, key_expires_at).
 removed as (
   delete from workhorse.job_run

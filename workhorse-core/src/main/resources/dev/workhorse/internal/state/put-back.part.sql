@@ -1,4 +1,4 @@
--- Takes running jobs from their worker without ending them. The reason decides what a job keeps:
+-- Takes running jobs from their worker and puts them back into their queue. The reason decides the new state:
 --
 --   reason     when                       state                   the next claim
 --   retried    the attempt failed         scheduled until run_at  begins a new attempt
@@ -8,9 +8,9 @@
 --   unbegun    its handler never began    ready                   does what this claim did, which is not counted
 --   suspended  the handler has to wait    waiting until run_at    continues the attempt
 --
--- Expects moment (at) and putting_back (reason, run_at, attempt), with one row for each run, which the statement has
--- locked. A job keeps its position in the queue if run_at is the run's own.
--- The statement continues with further assignments, from putting_back, where and returning.
+-- Expects moment (at) and putting_back (reason, run_at, attempt), with one row for each job_run row, which the
+-- statement has locked. A job keeps its position in the queue if run_at is passed unchanged.
+-- The including statement adds any further assignments, and the clauses "from putting_back", "where" and "returning".
 update workhorse.job_run
 set state = case
       when putting_back.reason = 'suspended' then 'waiting'

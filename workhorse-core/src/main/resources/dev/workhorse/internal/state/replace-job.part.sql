@@ -1,15 +1,15 @@
--- Gives jobs the newer request that replace-run.part.sql gave their runs. The new payload runs at least once, however
--- many attempts the job has used.
+-- Overwrites job rows with a newer request of the same key, after replace-run.part.sql has updated their job_run rows.
+-- The new payload runs at least once, however many attempts the job has used.
 -- Expects replaced, with one row for each job:
 --   of the request  queue, type, payload, priority, concurrency_key, run_at, tags, options, trace_context, follow_up,
 --                   key_fingerprint, key_window_ms
 --   row_id          the ctid of the job, which is locked and has not changed since the statement began
---   of the new run  due_at (its run_at), placed_at, place_id
+--   of job_run      due_at (its run_at), placed_at, place_id
 --   at              the current time
 --   attempt         how many attempts the job has used
 --   suspended       whether the job continues the last of them
 --   keeps_position  whether a retry still returns the job to its original position
--- The statement continues with returning.
+-- The including statement adds the clause "returning".
 update workhorse.job
 set queue = replaced.queue,
     type = replaced.type,
@@ -25,7 +25,7 @@ set queue = replaced.queue,
           when cast(cast(replaced.options as jsonb) ->> 'maxAttempts' as integer) <= replaced.attempt
           then cast(replaced.attempt + 1 as text)
         end,
-        -- The handler's own limit is unknown here.
+        -- The handler's own attempt limit is unknown here, so store a minimum that overrides it.
         'minAttempts', cast(replaced.attempt + case when replaced.suspended then 0 else 1 end as text)
       ))
     end,

@@ -1,12 +1,13 @@
--- Gives the runs of waiting jobs a newer request; replace-job.part.sql then does so for the jobs. A job keeps its
--- position in the queue if its queue and concurrency key stay, and its due time stays or both times have passed.
+-- Overwrites the job_run rows of jobs that are not running with a newer request of the same dedupe or debounce key.
+-- replace-job.part.sql then updates the job rows. A job keeps its position in the queue if its queue and concurrency
+-- key do not change, and its due time either does not change or is in the past both before and after.
 -- Expects replacing, with one row for each job, which the statement has locked:
 --   of the request  id, queue, type, priority, concurrency_key, run_at, delay_ms, key_mode, key_window_ms,
 --                   max_delay_ms, preserve
 --   of the job      job_id, created_at, key_expires_at
 --   at, placed_at   the time under the lock, and the time that all requests of the batch share
 --   opens_at        when a debounce window that is reset begins
--- The statement continues with further conditions and returning.
+-- The including statement adds any further conditions, and the clause "returning".
 update workhorse.job_run
 set queue = replacing.queue,
     type = replacing.type,
@@ -25,7 +26,7 @@ set queue = replacing.queue,
           else replacing.placed_at
         end,
         case when kept.time and kept.key then job_run.place_id else replacing.id end,
-        -- in another ordered queue, or under another key, it has not started
+        -- A job that moves to another queue or concurrency key no longer occupies its key in an ordered queue.
         job_run.holds_key and kept.key
       from (
         select
@@ -44,7 +45,7 @@ set queue = replacing.queue,
               replacing.created_at + replacing.max_delay_ms * interval '1 millisecond'
             ))
           end as at
-          -- offset 0 has each value computed once
+          -- "offset 0" makes PostgreSQL compute each value once, instead of at each use.
           offset 0
         ) as due
         offset 0

@@ -1,6 +1,8 @@
--- The core of end.part.sql: replaces runs by outcomes, and requests a wake-up for the job that waits behind each.
--- A job that fails gets its failure job. Where state is a constant other than failed, the planner drops that call.
--- Include it directly only if every job succeeds. end.part.sql describes the input and the result.
+-- Ends jobs by deleting their job_run rows and inserting job_outcome rows, and requests a wake-up for the job that
+-- waits for each to end (next_id). For a failed job, it also creates the job that runs the failure handler. If state is
+-- a constant other than failed, the planner removes that call.
+-- This is the core of end.part.sql, which describes the input and the result. Include it directly only if every job
+-- succeeds.
 ended as (
   delete from workhorse.job_run
   using (
@@ -17,7 +19,7 @@ ended as (
       from ending
     ) as given
   ) as given
-  -- One of the two is null by default, so the planner keeps only the other comparison.
+  -- Either row_id or job_id is the constant null, so the planner keeps only the other comparison.
   where job_run.ctid = given.row_id or job_run.job_id = given.job_id
   returning
     job_run.job_id, job_run.fence, job_run.started_at, job_run.next_id, job_run.watched, given.state, given.at,

@@ -1,3 +1,4 @@
--- Says whether the transaction has written or locked rows on the server that has the job store.
+-- Returns whether the current transaction has written or locked any row, which is the case if PostgreSQL has assigned
+-- it a transaction id. On Citus, this applies to the server that has the job store.
 -- Locks: none.
 select pg_current_xact_id_if_assigned() is not null as has_writes

@@ -1,5 +1,6 @@
--- Says how a running job ends instead of failing or running again: a cancellation wins, then a newer job that waits
--- behind it. Null if neither applies. A success is never overruled. Expects job_run, and is a column of a select list.
+-- A select-list column with the state in which a running job must end instead of failing or running again. It is
+-- 'cancelled' if a cancellation was requested, else 'superseded' if a newer job of the same key waits for this one, and
+-- otherwise null. Callers ignore it for an attempt that succeeded. Expects job_run.
 case
   when job_run.cancel_request is not null then 'cancelled'
   when job_run.next_id is not null then 'superseded'

@@ -1,5 +1,6 @@
--- Finds the stored type of the wait that a new signal would end. Returns no row if that is not known: the job is not
--- waiting for the signal, an earlier signal will end the wait, or the key is held, so that the signal is not new.
+-- Finds the JSON Schema of the signal that a job is waiting for, so that a new signal can be validated before it is
+-- sent. Returns no row if no schema applies: the job is not waiting for this signal, its wait has no schema, an earlier
+-- signal will end the wait, or the signal's key already exists, which makes it a duplicate.
 -- Locks: none.
 -- Indexes: job_run_pk, job_wait_pk, event_name_idx, event_key_hash_uq.
 select job_wait.answer_schema

@@ -1,5 +1,6 @@
--- Returns the outcomes of those of the given jobs that are no longer live. The state is null for a job that does not
--- exist. It stops after the job whose result reaches :max_bytes in total, and does not read the results of the rest.
+-- Returns the outcomes of those of the given jobs that have ended, for callers that await their results. The state is
+-- null for a job that does not exist. Once the results add up to :max_bytes, the remaining jobs are left out and their
+-- results are not read.
 -- Locks: none.
 -- Indexes: job_run_pk, job_outcome_pk, job_pk.
 with recursive ended as materialized (
@@ -23,7 +24,7 @@ left join lateral (
   select
     case when state = 'superseded' then 'cancelled' else state end as state,
     case when state in ('failed', 'superseded') then (
-      -- A dead letter answers for itself once the job that took over is removed.
+      -- If the job that took over from a dead letter was removed, report the dead letter's own outcome.
       select target.id
       from (select workhorse.stand_in(taken.job_id) as id offset 0) as target
       where target.id <> taken.job_id

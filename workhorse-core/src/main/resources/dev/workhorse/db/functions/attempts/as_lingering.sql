@@ -1,7 +1,8 @@
--- Builds the lingering_handler row for a running job whose attempt is about to end before its handler has returned. The
--- caller inserts it. Returns no row if the job is not running.
+-- Builds the row that records a lingering handler: a handler that keeps running although its attempt is over. Call the
+-- function just before the attempt ends, and insert the row into lingering_handler. Returns no row if the job is not
+-- running.
 -- Locks nothing. Indexes: job_run_pk, job_pk.
--- A function because several statements end such attempts.
+-- This is a stored function because several statements end attempts whose handlers still run.
 create function workhorse.as_lingering(of_job uuid, cause text, since timestamptz)
 returns setof workhorse.lingering_handler
 language sql stable

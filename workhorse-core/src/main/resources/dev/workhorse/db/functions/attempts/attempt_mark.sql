@@ -1,7 +1,9 @@
--- Returns the id of the advisory lock that marks the transactions of one attempt. Transactions take it only in shared
--- mode, so it blocks nobody; it lets end_transactions find their sessions.
+-- Returns the id of the advisory lock that tags the transactions of one job attempt. Function names call this tag a
+-- "mark". Transactions take the lock only in shared mode, so it blocks nobody. Its purpose is that end_transactions can
+-- find their sessions in pg_locks.
 -- Locks nothing.
--- A function because the statements that set and find the mark must agree on it.
+-- This is a stored function because the statements that take the lock and those that look for it must compute the same
+-- id.
 create function workhorse.attempt_mark(of_job uuid, of_fence bigint) returns bigint
 language sql immutable
 as $$

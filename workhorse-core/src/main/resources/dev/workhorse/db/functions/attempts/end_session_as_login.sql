@@ -1,7 +1,8 @@
--- Ends a session with the privileges of the user who logged in, and returns whether that was allowed. After "set role",
--- the current role may not end even that user's own sessions.
+-- Terminates the session with the process id holder, using the privileges of the user who logged in. Returns whether
+-- that was allowed. This is needed because after "set role", the current role may lack the right to terminate even that
+-- user's own sessions.
 -- Locks nothing.
--- A function because its set clause restores the caller's role.
+-- This is a stored function because a function's set clause changes the role only for the duration of the call.
 create function workhorse.end_session_as_login(holder integer) returns boolean
 language plpgsql volatile strict
 set role = none

@@ -1,9 +1,11 @@
--- Ends the sessions whose transactions have one of the given marks (see attempt_mark), which releases their locks.
--- Returns one row per session: false if neither the current role nor the user who logged in may end it.
--- Ending a session takes a while, and meanwhile another may commit and go back to its pool, where a new job would find
--- it broken. So it checks each mark again just before its turn.
--- Takes a free mark for a moment, and otherwise locks nothing.
--- A function because it must catch the error for one session and continue with the next.
+-- Terminates the sessions in which the given job attempts still have an open transaction, which releases their locks.
+-- marks has the ids of the advisory locks that tag those transactions (see attempt_mark). Returns one row per session:
+-- false if neither the current role nor the user who logged in may terminate it.
+-- Terminating a session takes a while. Meanwhile a later session in the list may commit and return to its pool, and
+-- terminating it then would break the next job that uses it. So the function checks again, just before each
+-- termination, that the advisory lock is still held.
+-- Locks: that check takes the advisory lock for a moment if it is free.
+-- This is a stored function because it must catch the error for one session and continue with the next.
 create function workhorse.end_transactions(marks bigint[]) returns setof boolean
 language plpgsql volatile strict
 as $$

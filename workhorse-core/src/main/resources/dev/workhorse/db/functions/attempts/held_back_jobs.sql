@@ -1,8 +1,10 @@
--- Returns the jobs that must not start until a lingering handler has returned. Those are the latest or followUp job
--- that now holds the handler's key, and the jobs of its recurring job unless that allows overlap.
+-- Returns the ids of the jobs that must not start while a lingering handler runs, which is a handler that has not
+-- returned although its attempt is over. These jobs would overlap with the handler:
+-- - the job that now has the handler's key, if it was requested with the option latest or followUp;
+-- - the occurrences of the handler's recurring job, unless that recurring job allows overlap.
 -- Locks nothing. Indexes: job_key_hash_uq, recurring_job_pk, worker_pk; it scans lingering_handler, which is nearly
 -- always empty.
--- A function because all claims and the explanation of a waiting job share this rule.
+-- This is a stored function because all claims and the explanation of a waiting job share this rule.
 create function workhorse.held_back_jobs() returns uuid[]
 language plpgsql stable
 as $$

@@ -1,6 +1,7 @@
--- Returns the concurrency key, or null, of each lingering handler of a queue, so that limits can count them.
+-- Returns the concurrency key, or null, of each lingering handler of a queue. A lingering handler still runs although
+-- its attempt is over, so concurrency limits must count it.
 -- Locks nothing. Index: worker_pk; it scans lingering_handler, which is nearly always empty.
--- A function because the limits of a queue and of a key share it.
+-- This is a stored function because the limits of a queue and of a key share it.
 create function workhorse.lingering_keys(of_queue text) returns text[]
 language plpgsql stable
 as $$

@@ -1,9 +1,10 @@
--- Marks the current transaction as belonging to an attempt, and returns whether the attempt still has its lease. An
--- attempt that a test runs on its own thread has no worker row and gets no mark, because the transaction may be the
--- test's.
+-- Tags the current transaction with the advisory lock of a job attempt (see attempt_mark), so that other nodes can find
+-- and terminate the transaction. Returns whether the attempt still has its lease.
+-- If a test runs the job on its own thread, the attempt has no row in worker. The transaction then gets no tag, because
+-- it may be the test's own.
 -- Takes the attempt's advisory lock in shared mode, and locks no row. Indexes: job_run_pk, worker_pk.
--- A function because several statements share it, and it needs its own planner settings on the application's
--- connections.
+-- This is a stored function because several statements share it, and it needs its own planner settings on the
+-- application's connections.
 create function workhorse.mark_transaction(of_job uuid, of_fence bigint) returns boolean
 language plpgsql volatile
 set enable_seqscan = off

@@ -1,14 +1,15 @@
--- Returns whether an attempt still has its lease and may store a step, and marks the transaction as the attempt's.
--- Locks the run for key share. That keeps the attempt from ending until the commit, but lets heartbeats and requests to
--- cancel pass. The transaction of a transactional handler locks no row, because it checks its fence again before it
--- commits. Index: job_run_pk.
--- A function because every statement that writes a step must make the same check.
+-- Returns whether a job attempt still has its lease, and may therefore store a step such as a checkpoint. Also tags the
+-- transaction with the attempt's advisory lock (see mark_transaction).
+-- Locks the job_run row for key share. That lock keeps the attempt from ending until the commit, but does not block
+-- heartbeats and cancellation requests. The transaction of a transactional handler takes no row lock here, because it
+-- checks its lease again before it commits. Index: job_run_pk.
+-- This is a stored function because every statement that writes a step must make the same check.
 create function workhorse.may_write_step(of_job uuid, of_fence bigint) returns boolean
 language plpgsql volatile
 set enable_seqscan = off
 as $$
 begin
-  -- The transaction of a batch is already marked, and a lock for each item could fill the lock table.
+  -- The transaction of a batch handler is already tagged, and one lock per item could fill the lock table.
   if workhorse.attempt_mark(of_job, of_fence)
     = any (cast(nullif(current_setting('workhorse_attempt.batch', true), '') as bigint[]))
   then

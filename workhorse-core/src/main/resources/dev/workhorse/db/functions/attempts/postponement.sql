@@ -1,7 +1,8 @@
--- Returns how often a job was postponed, since when, and the entry of its history that says so. A job has one such
--- entry, which each postponement replaces. Returns no row if there is none, or an operator has retried the job since.
+-- Returns how often a job was postponed (times), since when, and the id and time of the job_event row that records
+-- this. A job has one such row, which each new postponement replaces. Returns no row if the job was never postponed, or
+-- if an operator has retried it since.
 -- Locks nothing. Index: job_event_pk.
--- A function because requests, results and queries must agree on what counts.
+-- This is a stored function because requests, results and queries must agree on whether a job counts as postponed.
 create function workhorse.postponement(of_job uuid)
 returns table (event_id bigint, at timestamptz, times bigint, since timestamptz)
 language sql stable

@@ -1,7 +1,10 @@
--- Counts the ended attempts whose index entries an old snapshot keeps, or returns 0 if there are fewer than at_least.
--- A scan marks the entries that no snapshot needs, and later scans skip those. So only a second scan tells.
+-- Detects that a long transaction keeps vacuum from cleaning job_run, which slows down claims. Counts the dead entries
+-- in the index of running jobs that an old snapshot can still see. Returns 0 if there are fewer than at_least.
+-- The function scans the index twice. The first scan makes PostgreSQL flag the dead entries that no snapshot needs, and
+-- later scans skip flagged entries. So the second scan reads only the dead entries that an old snapshot keeps.
 -- Locks nothing. Index: job_run_running_idx.
--- A function because it reads the server's counter before and after each scan, and because bitmap scans mark nothing.
+-- This is a stored function because it reads the server's counter of index entries read before and after each scan, and
+-- because it must turn off bitmap scans, which flag no entries.
 create function workhorse.count_dead_attempts(at_least integer) returns bigint
 language plpgsql volatile
 set enable_seqscan = off

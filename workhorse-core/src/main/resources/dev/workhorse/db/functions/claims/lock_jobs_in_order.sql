@@ -1,8 +1,11 @@
--- Selects the first job of each locked key of an ordered queue, if that job is ready and the limits allow it, and
--- returns the ctids. Jobs in held_back are left out.
--- Locks the runs for no key update. If a first job is locked, it skips the key, so no other job overtakes it. Indexes:
--- job_run_order_idx, job_run_holder_idx, start_log_pk.
--- A function because its query takes a new snapshot, so it counts the jobs of every claim that held these keys before.
+-- Selects and locks the jobs that a claim starts in an ordered queue, and returns the ctids of their job_run rows. For
+-- each of the given concurrency keys, which the claim has locked, it takes the first job in line, if that job is ready
+-- and the key's limits allow a start. The jobs in held_back are left out, because they must wait for a lingering
+-- handler.
+-- Locks the job_run rows for no key update. If another transaction has locked a key's first job, the key is skipped, so
+-- that no later job overtakes the first. Indexes: job_run_order_idx, job_run_holder_idx, start_log_pk.
+-- This is a stored function because its query takes a new snapshot, so it counts the jobs of every claim that held
+-- these keys before.
 create function workhorse.lock_jobs_in_order(claim workhorse.key_claim, keys text[], held_back uuid[]) returns tid[]
 language plpgsql volatile
 set enable_seqscan = off

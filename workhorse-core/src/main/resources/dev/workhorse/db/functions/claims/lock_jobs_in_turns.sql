@@ -1,9 +1,12 @@
--- Selects the jobs of a claim from a queue with limits per key, and returns their ctids. With a search, only the keys
--- that search_keys finds take turns, and it passes on that report. If lock_next_keys gave up after many keys at their
--- limit, it also tries freed_keys, whose jobs have just ended on this node. early means that other keys may still have
--- a job to start. The other results are those of lock_next_keys.
--- Locks the keys, then the runs, and never waits. Indexes: those of the functions that it calls.
--- A function because the jobs must be counted in a snapshot taken after their keys are locked.
+-- Selects and locks the jobs that a claim starts in a queue with limits per concurrency key, and returns the ctids of
+-- their job_run rows. It visits the keys round robin ("in turns"), beginning at the cursor start.
+-- If search is not null, only the keys that search_keys finds are visited, and report is the report of search_keys. If
+-- lock_next_keys gave up because many keys were at their limit, the function also tries freed_keys: the keys whose jobs
+-- have just ended on this node.
+-- early is true if the visit stopped before it had tried all keys that may have a job to start. See lock_next_keys for
+-- the other results.
+-- Locks the keys, then the job_run rows, and never waits. Indexes: those of the functions that it calls.
+-- This is a stored function because the jobs must be counted in a snapshot taken after their keys are locked.
 create function workhorse.lock_jobs_in_turns(
   claim workhorse.key_claim, start workhorse.turn, max_skipped integer, freed_keys text[], held_back uuid[],
   search jsonb, out row_ids tid[], out stop workhorse.turn, out early boolean, out busy boolean,

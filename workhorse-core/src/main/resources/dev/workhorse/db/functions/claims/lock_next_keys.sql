@@ -1,11 +1,15 @@
--- Visits the concurrency keys of a queue in turn, and locks those that have a job to start. It stops when it has found
--- claim.max_jobs jobs, has skipped max_skipped keys (gave_up), or has seen every key. Returns the key and rank of each
--- job found, the cursor (stop), whether another claim held a key (busy), and when a key's used-up rate next allows a
--- start. It counts before it locks, so the caller must count again. See next_turn for only_keys, and next_rank for
--- known_ranks.
+-- Visits the concurrency keys of a queue round robin, and locks the keys that have a job to start. It stops when it has
+-- found claim.max_jobs jobs, has skipped max_skipped keys, or has seen every key. It counts a key's jobs before it
+-- locks the key, so the caller must count again. Returns:
+-- - keys, ranks: the key and the rank (negated priority) of each job found;
+-- - stop: the round-robin cursor at which it stopped;
+-- - gave_up: whether it stopped because of max_skipped;
+-- - busy: whether another claim had locked one of the keys;
+-- - rate_free_at: the earliest time at which a key that has reached its rate limit may start a job again.
+-- See next_turn for only_keys, and next_rank for known_ranks.
 -- Tries the advisory locks of the keys, and never waits. Indexes: job_run_turn_idx, job_run_order_idx,
 -- job_run_holder_idx, start_log_pk.
--- A function because it needs its own planner settings.
+-- This is a stored function because it needs its own planner settings.
 create function workhorse.lock_next_keys(
   claim workhorse.key_claim, start workhorse.turn, max_skipped integer, only_keys text[], known_ranks integer[],
   out keys text[], out ranks integer[], out stop workhorse.turn, out gave_up boolean, out busy boolean,
@@ -38,7 +42,7 @@ begin
       claim.queue, (start.first_key, walk.rank, walk.round, walk.key), only_keys, known_ranks
     ) as next
     cross join workhorse.key_capacity(claim, next.key, moment) as capacity
-    -- less the jobs of this key that it has found at a higher priority
+    -- Subtract the jobs of this key that were already found at a higher priority.
     cross join workhorse.startable_jobs(
       claim, next.rank, next.key, next.first_type, capacity.jobs - cardinality(array_positions(walk.keys, next.key))
     ) as jobs

@@ -1,9 +1,12 @@
--- Advances the cursor by which the concurrency keys of a queue take turns. Each rank (negated priority) has two rounds:
--- the keys after first_key, then the keys up to it. Returns the next key with the type of its first ready job. Returns
--- a null type when it moves on to the next round or rank, and no row at the end.
--- If only_keys is not null, it visits only those, which must be sorted. One without a job of that rank has no type.
+-- Advances the round-robin cursor over the concurrency keys of a queue by one step. The type of that cursor is called
+-- "turn". Each rank (negated priority) is visited in two rounds: first the keys after turn.first_key, then the keys up
+-- to it.
+-- Returns the new position, with the type of the first ready job of its key. first_type is null if the step only moves
+-- on to the next round or rank. Returns no row after the last rank.
+-- If only_keys is not null, only those keys are visited, and they must be sorted. first_type is then also null for a
+-- key that has no job of the current rank.
 -- Locks nothing. Index: job_run_turn_idx.
--- A function because it names one step of lock_next_keys, into which PostgreSQL inlines it.
+-- This is a stored function because it gives a name to one step of lock_next_keys, into which PostgreSQL inlines it.
 create function workhorse.next_turn(of_queue text, turn workhorse.turn, only_keys text[], known_ranks integer[])
 returns table (rank integer, round integer, key text, first_type text)
 language sql stable

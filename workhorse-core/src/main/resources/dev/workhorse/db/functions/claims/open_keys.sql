@@ -1,7 +1,8 @@
--- Returns the open keys among the given ones, up to claim.max_jobs, and sorts them. A key is open if it has a job at one
--- of the ranks that the claim could start. rate_holds means that a used-up rate holds back such a job.
+-- Returns the eligible ("open") concurrency keys among the candidates, sorted, and at most claim.max_jobs of them. A
+-- key is eligible if it is below its limits and has a ready job, at one of the given ranks (negated priorities), that
+-- the claim could start. rate_holds is true if a candidate has such a job but has reached its rate limit.
 -- Locks nothing. Indexes: job_run_turn_idx, job_run_order_idx, job_run_holder_idx, start_log_pk.
--- A function because it names one step of search_keys.
+-- This is a stored function because it gives a name to one step of search_keys.
 create function workhorse.open_keys(
   claim workhorse.key_claim, candidates text[], ranks integer[], moment timestamptz
 )

@@ -1,6 +1,8 @@
--- Returns the ranks at which a queue has ready jobs with a concurrency key, and known_ranks, in their order.
+-- Lists the priorities at which a queue has ready jobs with a concurrency key, highest first. They are returned as
+-- ranks, and a rank is a negated priority. The ranks in known_ranks are always included; see next_rank.
 -- Locks nothing. Index: job_run_turn_idx.
--- A function because the search for keys and the selection of their jobs share it. PostgreSQL inlines it.
+-- This is a stored function because the search for keys and the selection of their jobs share it. PostgreSQL inlines
+-- it.
 create function workhorse.ranks_of(of_queue text, known_ranks integer[]) returns table (rank integer)
 language sql stable
 as $$

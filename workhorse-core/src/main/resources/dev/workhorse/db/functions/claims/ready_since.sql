@@ -1,6 +1,7 @@
--- Returns the earliest due time of those of the given jobs that are ready in a queue, or null if none is.
+-- Returns the earliest due time among the given jobs, counting only jobs that are ready in the given queue. Returns
+-- null if no job is ready.
 -- Locks nothing. Index: job_run_pk.
--- A function because few claims need it, and as a subquery it would be set up for each.
+-- This is a stored function because few claims need it, and PostgreSQL would initialize a subquery for every claim.
 create function workhorse.ready_since(of_queue text, job_ids uuid[]) returns timestamptz
 language plpgsql stable
 as $$

@@ -1,7 +1,8 @@
--- Returns the next max_keys concurrency keys that have a ready job, by rank and then key, after the given position. A
--- key comes once for each of its ranks. last_rank is the rank of the last one.
+-- Returns the next page of the concurrency keys that have a ready job in a queue: up to max_keys keys after the
+-- position (after_rank, after_key). They are ordered by rank (negated priority) and then by key, so a key appears once
+-- for each rank at which it has jobs. last_rank is the rank of the last key returned.
 -- Locks nothing. Index: job_run_turn_idx.
--- A function because it names one step of search_keys.
+-- This is a stored function because it gives a name to one step of search_keys.
 create function workhorse.slice_of_keys(
   of_queue text, after_rank integer, after_key text, max_keys integer, out keys text[], out last_rank integer
 )

@@ -1,7 +1,8 @@
--- Counts the jobs that a claim could start for one key and rank, up to capacity, among the types that the node handles.
--- An ordered key offers only its first job. first_type comes from next_turn, and often saves the lookup.
+-- Counts the ready jobs that a claim could start for one concurrency key and rank (negated priority), up to capacity.
+-- Only job types that the node handles count, and in an ordered queue only the key's first job. first_type is the type
+-- of the key's first ready job, as next_turn returns it, which often saves the lookup.
 -- Locks nothing. Indexes: job_run_turn_idx, job_run_order_idx.
--- A function because it names one step of lock_next_keys, into which PostgreSQL inlines it.
+-- This is a stored function because it gives a name to one step of lock_next_keys, into which PostgreSQL inlines it.
 create function workhorse.startable_jobs(
   claim workhorse.key_claim, of_rank integer, of_key text, first_type text, capacity bigint
 )

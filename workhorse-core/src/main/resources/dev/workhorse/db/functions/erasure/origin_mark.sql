@@ -1,7 +1,9 @@
--- Hashes a tag or key of a job for job_origin. The salt keeps a reader from telling which rows are about one person.
+-- Hashes a tag or a key of a job, for the column job_origin.marks. These hashes let an erasure by tag or key find the
+-- job's related jobs after the job itself is gone. origin is the job's id. It salts the hash, so that a reader of the
+-- table cannot tell which rows are about the same person.
 -- Marks.java computes the same hash.
 -- Locks nothing. No index.
--- A function because every mark must be made alike.
+-- This is a stored function because all statements must compute the same hash.
 create function workhorse.origin_mark(origin uuid, kind text, value text) returns bigint
 language sql stable
 as $$

@@ -1,7 +1,9 @@
--- Prepares for a finished job to take the payload of a request with the given tags. The job keeps its own tags, so an
--- erasure by the request's must find it through job_origin. Forgets the tags of the payload before. Returns true.
+-- Saves hashes of a request's tags in job_origin, so that an erasure of personal data by tag finds the request's
+-- payload. This is needed when a request with a dedupe key gets the outcome "retained": a finished job then takes the
+-- new payload, but keeps its own tags. The hashes saved for the previous payload are deleted. Always returns true.
 -- The caller has locked the job. Locks its rows of job_origin. Indexes: job_pk, job_origin_pk.
--- A function because only retained requests are to pay for its statements.
+-- This is a stored function because its statements must run only for retained requests, and cost other requests
+-- nothing.
 create function workhorse.remember_tags(of_job uuid, given text[]) returns boolean
 language plpgsql volatile
 set enable_seqscan = off

@@ -1,7 +1,9 @@
--- Returns the error of a failed or superseded job, or of a live job that is retrying: see last_setback. Returns no row
--- for other jobs. Unlike may-retry.part.sql, it includes a postponed job that is due again, such as a failed probe.
+-- Returns the error to show for a job: the final error of a failed or superseded job, or the latest error of a live job
+-- that is retrying (see last_setback). Returns no row for other jobs.
+-- A postponed job that is due again also has an error here, although may-retry.part.sql leaves that job out. An example
+-- is a job that failed as the probe of a circuit breaker.
 -- Locks nothing. Indexes: job_outcome_pk, job_run_pk, job_event_pk.
--- A function because a search must filter by the error that it shows.
+-- This is a stored function because a search must filter by the error that it shows.
 create function workhorse.current_error(of_job uuid) returns table (error jsonb)
 language sql stable
 as $$

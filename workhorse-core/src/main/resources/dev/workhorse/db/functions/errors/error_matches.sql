@@ -1,13 +1,13 @@
--- Returns whether an error matches a filter: the full or simple name of its class, the simple name of its root cause,
--- or both as error_name spells them. A full class name never matches a cause, so filters written for earlier releases
--- select the same jobs.
+-- Returns whether a job's error matches the error filter of a list, search or bulk action. The filter (name) can be the
+-- full or simple name of the exception class, the simple name of the root cause, or both in the format of error_name. A
+-- full class name never matches a cause, so that filters written for earlier releases still select the same jobs.
 -- Locks nothing.
--- A function because lists, searches and bulk actions must select the same errors.
+-- This is a stored function because lists, searches and bulk actions must select the same errors.
 create function workhorse.error_matches(error jsonb, name text) returns boolean
 language plpgsql immutable
 as $$
 declare
-  -- Each use of a stored error would decompress it again, so an operator makes a plain copy.
+  -- PostgreSQL would decompress the stored error at each use, so the || operator makes an uncompressed copy.
   plain jsonb := error || '{}';
   class_name text := plain ->> 'type';
   short_name text := workhorse.simple_name(class_name);
@@ -19,7 +19,7 @@ begin
   cause := workhorse.error_cause(plain);
   return coalesce(name in (
     cause, workhorse.error_name(class_name, cause), workhorse.error_name(short_name, cause),
-    -- Earlier releases spelled every group without a cause so.
+    -- Earlier releases used this name for every group of errors without a cause.
     case when cause is null then class_name || ' without a cause' end
   ), false);
 end

@@ -1,7 +1,8 @@
--- Returns false if an error's class alone shows that error_matches would reject it. That costs far less than reading
--- the error. A filter without a dot or hyphen may name a cause, so it rules out nothing.
+-- A cheap pre-check for error_matches that needs only the exception class, and not the stored error. Returns false if
+-- the class alone shows that the error cannot match the filter (name). A filter without a dot or hyphen may be the name
+-- of a root cause, so the result is then always true.
 -- Locks nothing.
--- A function because several statements make this quick check.
+-- This is a stored function because several statements make this quick check.
 create function workhorse.error_may_match(class_name text, name text) returns boolean
 language sql immutable
 as $$

@@ -1,7 +1,8 @@
--- Returns the name of a group of errors, as "<class> caused by <cause>" or "<class> without a cause". As a filter, it
--- selects exactly that group. prerequisite-failed is no exception and never has a cause, so it needs no more words.
+-- Returns the display name of a group of errors: "<class> caused by <cause>" or "<class> without a cause". Used as an
+-- error filter, this name selects exactly that group. The error type prerequisite-failed gets no suffix, because it is
+-- not an exception and never has a cause.
 -- Locks nothing.
--- A function because the statements that group errors and error_matches must spell it alike.
+-- This is a stored function because the statements that group errors and error_matches must spell it alike.
 create function workhorse.error_name(class_name text, cause text) returns text
 language sql immutable
 as $$

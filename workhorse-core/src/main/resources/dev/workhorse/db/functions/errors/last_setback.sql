@@ -1,8 +1,11 @@
--- Returns why a live job has to run again: its last failed attempt, or else its postponement, with the attempt 0.
--- postponements and postponed_since are set only if it has not failed since it was postponed. Returns no row if neither
--- has happened since an operator last retried the job.
+-- Returns the transient failure ("setback") because of which a live job has to run again. That is the job's last failed
+-- attempt or, if no attempt has failed, its postponement, for which attempt is 0. postponements and postponed_since are
+-- set only if the job has not failed since its last postponement.
+-- Only the history since an operator last retried the job counts. Returns no row if that has no failure and no
+-- postponement.
 -- Locks nothing. Index: job_event_pk.
--- A function because groups, counts and searches must agree on the jobs that are retrying, and on their errors.
+-- This is a stored function because groups, counts and searches must agree on the jobs that are retrying, and on their
+-- errors.
 create function workhorse.last_setback(of_job uuid)
 returns table (
   event_id bigint, at timestamptz, attempt integer, error jsonb, postponements bigint, postponed_since timestamptz
@@ -14,7 +17,7 @@ as $$
     case when last.kind = 'postponed' then coalesce(failure.attempt, 0) else last.attempt end,
     case
       when failure.id is not null then failure.details
-      -- Nodes of schema version 3 store no class with a postponement.
+      -- Nodes of schema version 3 store a postponement without an exception class.
       when last.kind = 'postponed' then '{"type": "postponed"}' || last.details
       else last.details
     end,

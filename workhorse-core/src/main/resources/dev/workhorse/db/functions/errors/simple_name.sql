@@ -1,6 +1,6 @@
 -- Returns the name of a Java class without its package and enclosing classes.
 -- Locks nothing.
--- A function because error_cause and error_matches share it.
+-- This is a stored function because error_cause and error_matches share it.
 create function workhorse.simple_name(class_name text) returns text
 language sql immutable
 as $$

@@ -1,7 +1,7 @@
--- Adds up values of type_history.errors. The ten most frequent errors keep their names, and the others are counted
--- under the empty name. Returns null if there are none.
+-- Merges values of type_history.errors, each a JSON object that maps error names to counts. The ten most frequent
+-- errors keep their names, and the others are added up under the empty name. Returns null if there are no errors.
 -- Locks nothing.
--- A function because storing, folding and reading the history must keep the same bound.
+-- This is a stored function because the statements that store, compact and read the history must all keep ten names.
 create function workhorse.sum_errors(parts jsonb[]) returns jsonb
 language sql immutable strict
 as $$

@@ -1,8 +1,9 @@
 -- Stores an event in the caller's transaction and returns its id. Applications call this function, so its parameters
--- and their names must stay. It runs as its owner, so that a caller needs no right to any table. Public may not call
--- it. It sends no notification, which would serialize commits: the next poll of any worker finds the event.
+-- and their names must stay. The function runs with its owner's privileges, so that a caller needs no privilege on any
+-- table. The role public may not execute it. It sends no notification, because NOTIFY would serialize commits. The next
+-- poll of any worker finds the event.
 -- Locks nothing. Index: subscription_pk.
--- A function for triggers, migrations and services in other languages.
+-- This is a stored function so that triggers, migrations and services in other languages can emit events.
 create function workhorse.emit(event text, payload jsonb, require_subscriber boolean default true) returns uuid
 language plpgsql volatile security definer
 set search_path = pg_catalog, pg_temp
@@ -10,7 +11,7 @@ as $$
 declare
   bytes integer := octet_length(cast(payload as text));
   micros bigint := extract(epoch from clock_timestamp()) * 1000000;
-  -- version 7, like the ids that nodes make, with the fraction of the millisecond as its counter
+  -- A UUID of version 7, like the ids that nodes generate. Its counter bits have the microseconds.
   new_id uuid := lpad(to_hex(micros / 1000), 12, '0') || to_hex(7 * 4096 + mod(micros, 1000))
     || substr(cast(gen_random_uuid() as text), 19);
 begin

@@ -1,7 +1,8 @@
--- Converts an event filter into JSON values for the @> operator. Every matching payload contains at least one of them.
--- There can be several, because a number in a pointer names either a member or an array element. Call it with depth 1.
+-- Converts an event filter, which maps JSON pointers to values, into JSON documents for an index search with the @>
+-- operator. Every matching payload contains at least one of these documents. There can be several, because a number in
+-- a pointer names either an object member or an array element. Call the function with depth 1.
 -- Locks nothing.
--- A function because it is recursive.
+-- This is a stored function because it is recursive.
 create function workhorse.filter_patterns(filter jsonb, depth integer) returns jsonb[]
 language plpgsql immutable
 as $$
@@ -21,7 +22,7 @@ begin
       return array(select value from jsonb_each(branch.filter));
     end if;
     nested := workhorse.filter_patterns(branch.filter, depth + 1);
-    -- Leaving a condition out only widens the search.
+    -- Skip a condition that would create too many patterns. That is safe, because it only widens the search.
     continue when cardinality(objects) * cardinality(nested) > max_patterns;
     objects := array(
       select base || jsonb_build_object(branch.part, added) from unnest(objects) as base, unnest(nested) as added

@@ -1,6 +1,6 @@
 -- Returns the JSON pointers of an event filter as an array. Do not change its results: job_wait_filter_idx stores them.
 -- Locks nothing.
--- A function because the index and jobs_awaiting must use the same expression.
+-- This is a stored function because the index and jobs_awaiting must use the same expression.
 create function workhorse.filter_pointers(filter jsonb) returns jsonb
 language sql immutable
 as $$

@@ -1,8 +1,9 @@
--- Returns the earliest event of a name since a time that matches a filter and that the job has not yet received, or
--- null. It tries eight events in order, which is cheapest if there are few or most of them match. Then it calls
--- first_event_by_values, if the filter has a value that the index can find.
+-- Finds the event that ends a job's wait: the earliest event with the name of_event, emitted at or after since, that
+-- matches the filter and that the job has not received yet. Returns its id, or null.
+-- The function first tries eight events in time order, which is cheapest if there are few events or most of them match.
+-- It then switches to first_event_by_values, provided that the filter has a value which the payload index can find.
 -- Locks nothing. Indexes: event_name_idx, job_wait_pk.
--- A function because it chooses between two plans as it runs.
+-- This is a stored function because it chooses between two plans as it runs.
 create function workhorse.first_event(of_job uuid, of_event text, filter jsonb, since timestamptz) returns uuid
 language plpgsql stable
 set enable_seqscan = off
@@ -13,7 +14,7 @@ set jit = off
 as $$
 declare
   max_tried constant integer := 8;
-  -- The index holds only scalars, so it cannot find a pattern without one.
+  -- The payload index stores only scalar values, so it cannot find a pattern that has no scalar.
   scalar constant jsonpath := 'strict $.** ? (@.type() != "object" && @.type() != "array")';
   tried integer := 0;
   candidate record;

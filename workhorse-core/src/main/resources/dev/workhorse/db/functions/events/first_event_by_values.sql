@@ -1,7 +1,8 @@
--- Returns the same event as first_event, but finds it by the values in patterns. The index covers only dispatched
--- events, so it also reads the earlier ones that await dispatch, one by one.
+-- Finds the earliest event that matches a job's wait, as first_event does, but searches the payload index for the JSON
+-- documents in patterns. That index covers only dispatched events, so the function also checks earlier events that are
+-- not dispatched yet, one by one.
 -- Locks nothing. Indexes: event_payload_idx, event_pending_idx, job_wait_pk.
--- A function because it needs bitmap scans, which first_event turns off.
+-- This is a stored function because it needs bitmap scans, which first_event turns off.
 create function workhorse.first_event_by_values(
   of_job uuid, of_event text, filter jsonb, since timestamptz, patterns jsonb[]
 )

@@ -1,8 +1,10 @@
--- Returns the jobs that have an open wait which an event matches. For each set of JSON pointers that waits use, it
--- builds the only filter that the payload satisfies, and looks up its hash. So its cost does not grow with waits for
--- other values.
+-- Returns the ids of the jobs that are waiting for the given event: they have an unfinished wait whose event name and
+-- filter match.
+-- A filter maps JSON pointers to values. For each distinct set of pointers among the waits, the function builds the one
+-- filter that this payload satisfies, and looks up its hash in the index. So the cost does not grow with the number of
+-- waits for other values.
 -- Locks nothing. Index: job_wait_filter_idx.
--- A function because it loops over the sets of pointers, and needs its own planner settings.
+-- This is a stored function because it loops over the sets of pointers, and needs its own planner settings.
 create function workhorse.jobs_awaiting(of_event text, payload jsonb, emitted_at timestamptz) returns setof uuid
 language plpgsql stable rows 1
 set enable_seqscan = off

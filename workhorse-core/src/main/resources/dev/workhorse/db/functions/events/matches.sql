@@ -1,7 +1,7 @@
--- Returns whether a payload has all values of a filter, which maps JSON pointers to values. This alone decides a match:
--- the indexes on events and waits only narrow the search.
+-- Returns whether an event's payload matches a filter, which maps JSON pointers to required values. Only this function
+-- decides a match. The indexes on events and waits merely narrow the search.
 -- Locks nothing.
--- A function because subscriptions and waits must match events alike.
+-- This is a stored function because subscriptions and waits must match events alike.
 create function workhorse.matches(payload jsonb, filter jsonb) returns boolean
 language plpgsql immutable
 set search_path = pg_catalog

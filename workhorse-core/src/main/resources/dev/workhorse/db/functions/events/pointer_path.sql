@@ -1,6 +1,6 @@
 -- Converts a JSON pointer, such as /order/id, into the path that the #> operator takes.
 -- Locks nothing.
--- A function because all functions that read filters share it.
+-- This is a stored function because all functions that read filters share it.
 create function workhorse.pointer_path(pointer text) returns text[]
 language plpgsql immutable
 as $$

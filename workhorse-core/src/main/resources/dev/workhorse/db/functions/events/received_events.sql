@@ -1,6 +1,6 @@
 -- Returns the events that a job's waits have already received, so that no event ends two of its waits.
 -- Locks nothing. Index: job_wait_pk.
--- A function because three lookups of events share it.
+-- This is a stored function because three lookups of events share it.
 create function workhorse.received_events(of_job uuid) returns setof uuid
 language sql stable
 as $$

@@ -1,7 +1,7 @@
 -- Returns the name of a signal, given the name of its event, "workhorse.signal/<job id>/<name>". Returns null for any
 -- other event.
 -- Locks nothing.
--- A function because several statements show signals.
+-- This is a stored function because several statements show signals.
 create function workhorse.signal_name(event text) returns text
 language sql immutable
 as $$

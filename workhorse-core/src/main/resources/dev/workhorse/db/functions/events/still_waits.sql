@@ -1,9 +1,12 @@
--- Returns whether a suspended attempt still has something to wait for. It starts at the child that was live at the last
--- check and wraps around, so it rereads finished children only when no later one is live. It stores that cursor in
--- check_from of the job's first wait.
--- Locks that wait to move the cursor, and leaves the cursor alone if the wait is locked. Indexes: job_wait_pk,
--- job_run_pk.
--- A function because it reads and writes for each job that the promoter checks, and needs its own planner settings.
+-- Returns whether a suspended job still has to wait for a child, an event or the end of a sleep. of_fence identifies
+-- the suspended attempt, whose waits are checked.
+-- To stay cheap for a job with many children, the scan starts at the child that was unfinished at the last check, and
+-- wraps around. So finished children are read again only when all later ones have finished too. The starting point is
+-- stored in check_from of the job's first job_wait row by name.
+-- Locks that row to update check_from, and skips the update if another transaction has locked the row. Indexes:
+-- job_wait_pk, job_run_pk.
+-- This is a stored function because it reads and writes for each job that promote-jobs.sql checks, and needs its own
+-- planner settings.
 create function workhorse.still_waits(of_job uuid, of_fence bigint) returns boolean
 language plpgsql volatile
 set enable_seqscan = off

@@ -1,7 +1,7 @@
--- Returns a JSON value without the "@workhorse:" members that TypeIds adds. Filters ignore them, because older nodes
--- write the same values without them.
+-- Returns a JSON value without the members named "@workhorse:...", in which the Java class TypeIds records types. Event
+-- filters ignore these members, because older nodes write the same values without them.
 -- Locks nothing.
--- A function because matches and jobs_awaiting must compare values alike.
+-- This is a stored function because matches and jobs_awaiting must compare values alike.
 create function workhorse.without_type_ids(value jsonb) returns jsonb
 language plpgsql immutable strict
 as $$

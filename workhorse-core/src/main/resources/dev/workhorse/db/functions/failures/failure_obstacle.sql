@@ -1,9 +1,12 @@
--- Returns why failure handlers keep a dead letter from being retried or redriven, or null.
--- failure-job-closed: it is a failure job that was dismissed or redriven, so its own dead letter may have run again.
--- failure-job-open: the job, an ancestor or a failed descendant has an open failure job.
--- compensated: an ancestor's steps were undone. The job's own compensation prevents only a retry: see child_obstacle.
+-- Checks whether failure handlers forbid retrying or redriving a dead letter. A failure job is the job that runs the
+-- failure handler for a dead letter. Returns null if nothing forbids it, or else the reason:
+-- - failure-job-closed: the dead letter is itself a failure job that was dismissed or redriven, so the job whose
+--   failure it handled may have run again since;
+-- - failure-job-open: the job, an ancestor or a failed descendant has an unfinished failure job (see failure_state);
+-- - compensated: a failure handler has undone steps of an ancestor. If it has undone the job's own steps, a redrive is
+--   still allowed, and child_obstacle refuses only the retry.
 -- Locks nothing. Indexes: job_pk, job_outcome_pk, job_failure_pk, job_child_uq.
--- A function because it is one rule of recovery_obstacle, and recursive.
+-- This is a stored function because it is one rule of recovery_obstacle, and recursive.
 create function workhorse.failure_obstacle(of_job uuid) returns text
 language plpgsql stable strict
 set enable_seqscan = off

@@ -1,9 +1,12 @@
--- Returns the state of a dead letter's compensation, or null if nothing stands in the way of its retry.
--- failure-job-open: its failure job is live, or is a dead letter that was not dismissed and may have done half its
--- work. compensated: the failure job has ended, and has undone steps.
--- A closed failure job never runs again (see failure_obstacle), so an outdated snapshot errs on the safe side.
+-- Returns whether the failure handler of a dead letter prevents its retry, as one of these states, or null if it does
+-- not:
+-- - failure-job-open: the job that runs the failure handler has not finished, or has failed and was not dismissed, so
+--   it may have done only half its work;
+-- - compensated: that job has ended, and has undone steps of the dead letter.
+-- A failure job that is no longer open never runs again (see failure_obstacle). So a caller with an outdated snapshot
+-- can only refuse too much, and never allows too much.
 -- Locks nothing. Indexes: job_failure_pk, job_run_pk, job_outcome_pk.
--- A function because recovery, retention and the details of a job share this rule.
+-- This is a stored function because recovery, retention and the details of a job share this rule.
 create function workhorse.failure_state(of_job uuid) returns text
 language plpgsql stable strict
 set enable_seqscan = off

@@ -1,8 +1,9 @@
--- Creates the failure job of a job that is becoming a dead letter, if its type has a failure handler. Returns its id,
--- or null. It has the payload, queue, priority, concurrency key, tags and trace context of the dead letter.
--- Locks: the caller has locked the run of the failing job.
+-- Creates the job that runs the failure handler (the "failure job") for a job that is failing permanently. The new job
+-- gets the payload, queue, priority, concurrency key, tags and trace context of the failing job. Returns its id, or
+-- null if the job type has no failure handler.
+-- Locks: the caller has locked the job_run row of the failing job.
 -- Indexes: failure_handler_pk, job_pk, job_failure_pk, job_origin_pk.
--- A function so that statements which end jobs prepare these inserts only when a job fails.
+-- This is a stored function so that statements which end jobs prepare these inserts only when a job fails.
 create function workhorse.start_failure_job(of_job uuid, of_type text, moment timestamptz) returns uuid
 language plpgsql
 set enable_seqscan = off
@@ -15,7 +16,8 @@ begin
   if not found then
     return null;
   end if;
-  -- A UUID of version 7. Like those that nodes make, it has the real time, so it sorts among them in a test, too.
+  -- A UUID of version 7. Like the ids that nodes generate, it uses the real time and not workhorse.clock(), so it sorts
+  -- correctly among them when a test moves the clock.
   new_id := lpad(to_hex(cast(floor(extract(epoch from clock_timestamp()) * 1000) as bigint)), 12, '0')
     || '7fff' || right(cast(gen_random_uuid() as text), 18);
   with new_job as (
@@ -31,7 +33,7 @@ begin
   )
   \ir ../../../internal/state/insert-run.part.sql
   ;
-  -- An erasure must still find the failure job that this one replaces.
+  -- If the job has failed before, keep a pointer to its earlier failure job, so that an erasure still finds that job.
   insert into workhorse.job_origin (origin_id, marks, heir_id)
   select job_id, '{}', failure_job_id from workhorse.job_failure where job_id = of_job
   on conflict do nothing;

@@ -1,7 +1,7 @@
--- Returns the time of the latest logged start of a concurrency key, and its running total of starts. An empty key means
--- the whole queue. Returns no row if the log has none.
+-- Returns the latest start_log entry of a concurrency key, for rate limits: its time, and the running total of the
+-- key's job starts. An empty key means the whole queue. Returns no row if the log has no entry for the key.
 -- Locks nothing. Index: start_log_pk.
--- A function because readers and writers of the log share this lookup.
+-- This is a stored function because readers and writers of the log share this lookup.
 create function workhorse.last_start(of_queue text, of_key text) returns table (at timestamptz, total bigint)
 language sql stable
 as $$

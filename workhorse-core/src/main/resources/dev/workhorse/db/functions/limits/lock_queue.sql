@@ -1,9 +1,12 @@
--- Returns how many more jobs of a queue may start under its concurrency and rate limits. If the rate is used up, it
--- also returns when to try again. Lingering handlers count as running.
--- It counts the running jobs that started at running_since or later, and returns such a time for the next count.
+-- Locks a queue for a claim, and returns how many more of its jobs may start under its concurrency and rate limits. If
+-- the rate limit is reached, rate_free_at says when to try again. Handlers that still run after their attempt has ended
+-- (lingering handlers) count as running.
+-- To skip dead index entries, the function counts only running jobs that started at or after running_since. Pass the
+-- result earliest_start as running_since in the next call.
 -- Waits for the queue's advisory lock, and holds it until the transaction ends. Indexes: job_run_running_idx,
 -- start_log_pk.
--- A function because its queries take new snapshots after the wait, so they count the jobs of every earlier claim.
+-- This is a stored function because its queries take new snapshots after the wait, so they count the jobs of every
+-- earlier claim.
 create function workhorse.lock_queue(
   of_queue text, max_running integer, max_starts integer, span_ms bigint, running_since timestamptz,
   out jobs integer, out rate_free_at timestamptz, out earliest_start timestamptz
@@ -31,7 +34,7 @@ begin
       from workhorse.job_run
       where job_run.queue = of_queue and job_run.state = 'running' and job_run.started_at >= running_since
       order by job_run.started_at
-      -- A claim ahead may have a limit of 0, and must still see the earliest.
+      -- A claim that prefetches jobs may pass max_running = 0, and still needs earliest_start.
       limit greatest(max_running, 1)
     ) as running;
   end if;

@@ -1,8 +1,9 @@
--- Moves the starts logged since a time to now, for a queue and the given keys. A node calls it when handlers began
--- later than their claim, so that the rate limits the real starts.
--- Waits for the advisory locks of the queue and then of the keys, as held by claims, so the log's times stay in the
--- order of its totals. Index: start_log_pk.
--- A function because its update must see the starts that were logged during the wait.
+-- Moves the start_log entries written at or after since to the current time, for a queue and the given concurrency
+-- keys. A node calls this when handlers began noticeably later than their jobs were claimed, so that the rate limit
+-- applies to the real start times.
+-- Waits for the advisory locks that claims take: first that of the queue, then those of the keys. So the entries' times
+-- stay in the order of their running totals. Index: start_log_pk.
+-- This is a stored function because its update must see the starts that were logged during the wait.
 create function workhorse.postpone_starts(of_queue text, keys text[], since timestamptz) returns void
 language plpgsql volatile
 set enable_seqscan = off

@@ -1,8 +1,9 @@
--- Counts the starts of a concurrency key within span_ms before a moment, and returns when the oldest of them stops
--- counting. An empty key means the whole queue. It subtracts running totals, so it reads only two rows. Returns no row
--- if there are no starts or the span is null.
+-- Counts the jobs of a concurrency key that started in the span_ms milliseconds before moment, for a rate limit. An
+-- empty key means the whole queue. fewer_at is the time at which the oldest of these starts stops counting. Returns no
+-- row if there are no starts or span_ms is null.
+-- Each start_log row has a running total, so the function reads only the first and the last row, and subtracts.
 -- Locks nothing. Index: start_log_pk.
--- A function because claims and the reports on limits must count alike.
+-- This is a stored function because claims and the reports on limits must count alike.
 create function workhorse.recent_starts(of_queue text, of_key text, span_ms bigint, moment timestamptz)
 returns table (count bigint, fewer_at timestamptz)
 language sql stable

@@ -1,7 +1,9 @@
--- Returns the jobs and states of links_of, in no order. Use it to read all links of a group: it asks link_target only
--- about the jobs that may lead to another.
+-- Returns all prerequisites of a dependent job or group callback with their states, in no particular order. The result
+-- is that of links_of, but this function is faster for a large group: it calls link_target only for prerequisites that
+-- were superseded or that another job has taken over from.
 -- Locks nothing. Indexes: job_link_pk, job_waiter_pk, job_outcome_pk, job_run_pk, job_pk, job_event_pk.
--- A function because it needs merge joins, which read each index in one pass instead of once for each job.
+-- This is a stored function because it needs merge joins, which read each index in one pass instead of once for each
+-- job.
 create function workhorse.all_links_of(of_waiter uuid) returns table (job_id uuid, state text)
 language plpgsql stable strict
 set enable_seqscan = off
@@ -25,7 +27,7 @@ begin
         when 'superseded' then true
         when 'failed' then (select true from workhorse.taken_over_by(link.job_id) limit 1)
       end as leads_on
-    -- The offset keeps the planner from reading all of job_link_job_idx for its order.
+    -- "offset 0" keeps the planner from reading all of job_link_job_idx for its order.
     from (select job_id, place, ended from workhorse.job_link where waiter_id = of_waiter offset 0) as link
     left join (select job_id, state from workhorse.job_run where job_id = any (ids)) as run using (job_id)
     left join (select job_id, state from workhorse.job_outcome where job_id = any (ids)) as outcome using (job_id)

@@ -1,10 +1,14 @@
--- Keeps links working that name an earlier job of the given ones, which retention deletes next. Such an earlier job
--- learns that its work has succeeded, or else which job comes after the deleted one. Returns the given jobs, without
--- the successors of an earlier job that is locked. Like with_relatives, it first asks once whether any of the jobs can
--- have an earlier one.
+-- Keeps dependencies between jobs resolvable when retention is about to delete the given jobs. A dependent may name a
+-- failed or superseded job whose work one of the given jobs has taken over, as a redrive or a newer request. Before
+-- that successor is deleted, the earlier job is updated: successor_succeeded is set if the work has succeeded, and
+-- otherwise newer_id moves on to the next successor.
+-- Returns the jobs that may be deleted. These are the given jobs, except the successors of an earlier job that is
+-- locked and so could not be updated. One lookup first checks whether any of the jobs can have an earlier job, which
+-- keeps the usual case cheap.
 -- The caller has locked the jobs. Locks the earlier jobs and their outcomes, and skips locked ones.
 -- Indexes: job_pk, job_newer_idx, job_outcome_pk, job_redrive_request_uq.
--- A function because it loops, and runs before the caller's deletes. It relies on the caller's planner settings.
+-- This is a stored function because it loops, and runs before the caller's deletes. It relies on the caller's planner
+-- settings.
 create function workhorse.bridge_successors(removing uuid[]) returns uuid[]
 language plpgsql volatile strict
 as $$

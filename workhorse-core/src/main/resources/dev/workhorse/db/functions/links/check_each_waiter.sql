@@ -1,7 +1,11 @@
--- Checks waiters in the given order, within a budget of max_links links, and returns a verdict for each. A waiter is a
--- dependent job or a group's callback. Only this function releases one. Past the budget, the verdict is "reading".
--- The caller has the advisory lock on links, and has locked the waiters. Indexes: job_pk, job_run_pk.
--- A function because check_waiters and check_watchers share it. It relies on their planner settings.
+-- Checks the prerequisites of the given dependents in order, and returns a verdict for each (see check_waiter). A
+-- dependent is a job that waits for other jobs, or the callback of a group, and has a row in job_waiter. Only this
+-- function lets a dependent run.
+-- The function reads at most max_links rows of job_link in total. The remaining dependents get the verdict "reading",
+-- which means that they must be checked again.
+-- The caller has the advisory lock for dependency checks, and has locked the job_waiter rows. Indexes: job_pk,
+-- job_run_pk.
+-- This is a stored function because check_waiters and check_watchers share it. It relies on their planner settings.
 create function workhorse.check_each_waiter(waiters workhorse.job_waiter[], moment timestamptz, max_links integer)
 returns table (id uuid, queue text, type text, verdict text, wake_queue text)
 language plpgsql

@@ -1,7 +1,10 @@
--- Raises a serialization failure if the transaction's snapshot is too old to recover the given jobs: a parent has ended
--- since, or a waiter has stopped waiting. The recovery would leave these behind. Otherwise it returns true.
--- Keeps no lock, and skips locked runs. Indexes: job_pk, job_run_pk and those of links_to.
--- A function because its block releases the locks, which would keep a running parent from ending.
+-- Guards the retry or redrive of dead letters under REPEATABLE READ and SERIALIZABLE. Raises a serialization failure
+-- if, since the transaction's snapshot, the parent of a given job has ended or one of its dependents has stopped
+-- waiting. The recovery would not see that change, and would handle the parent or dependent wrongly. Otherwise returns
+-- true.
+-- Locks their job_run rows only for a moment, and skips locked ones. Indexes: job_pk, job_run_pk and those of links_to.
+-- This is a stored function because its exception block releases the locks again, which would otherwise keep a running
+-- parent from ending.
 create function workhorse.check_snapshot(recovered uuid[]) returns boolean
 language plpgsql volatile strict
 as $$

@@ -1,9 +1,14 @@
--- Checks one waiter that is still held, and stores its progress. The verdict is "watching" if it now watches a live
--- prerequisite. It is "reading" if the waiter stays due, because links remain. It is "locked" if it must wait for a
--- locked job or for an earlier waiter of its key; it then watches that job, and a notice wakes it. Otherwise it
--- comes from decide_waiter.
--- The caller has locked the waiter. The functions that it calls skip locked jobs and runs. Index: job_waiter_pk.
--- A function because it names one step of check_waiters, whose lock and planner settings it relies on.
+-- Checks the prerequisites of one blocked dependent, which is a job that waits for other jobs, and stores the progress
+-- in its job_waiter row. Returns a verdict:
+-- - watching: a prerequisite is unfinished, and the dependent will be checked again when that job ends;
+-- - reading: max_links prerequisites were read and more may remain, so the dependent stays due for a check;
+-- - locked: the check must wait for a locked job, or for an earlier dependent with the same concurrency key. A row in
+--   link_notice triggers the next check;
+-- - any other verdict comes from decide_waiter.
+-- The caller has locked the job_waiter row. The functions called here skip locked rows of job and job_run. Index:
+-- job_waiter_pk.
+-- This is a stored function because it gives a name to one step of check_waiters. It relies on the lock and the planner
+-- settings of that caller.
 create function workhorse.check_waiter(
   waiter workhorse.job_waiter, deadline timestamptz, moment timestamptz, max_links integer,
   out links integer, out verdict text, out wake_queue text

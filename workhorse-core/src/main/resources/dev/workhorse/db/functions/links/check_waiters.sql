@@ -1,8 +1,10 @@
--- Takes the notices, then checks up to max_waiters waiters that are due, as check_each_waiter does. Reads both from
--- since on, to skip the index entries that an old snapshot keeps.
--- Waits for the schema's advisory lock on links, so no notice is taken while a waiter starts to watch its job. Then
--- locks the waiters, and skips locked ones. Index: job_waiter_check_idx.
--- A function because each step must see the writes of the last, and one call cannot leave the lock with a frozen node.
+-- Runs one round of dependency checks. First it processes the notices that prerequisites have ended
+-- (take_link_notices). Then it checks up to max_waiters dependent jobs that are due for a check (check_each_waiter).
+-- Both scans begin at the time since, to skip dead index entries that a long transaction keeps from vacuum.
+-- Waits for the schema's advisory lock for dependency checks, so that no notice is consumed while a dependent is just
+-- starting to watch that job. Then locks the job_waiter rows, and skips locked ones. Index: job_waiter_check_idx.
+-- This is a stored function because each step must see the writes of the previous step. Also, with a single call, a
+-- node that freezes between statements cannot keep the lock.
 create function workhorse.check_waiters(since timestamptz, max_waiters integer, max_links integer)
 returns table (id uuid, queue text, type text, verdict text, wake_queue text)
 language plpgsql

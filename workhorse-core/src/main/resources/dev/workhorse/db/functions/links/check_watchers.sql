@@ -1,7 +1,9 @@
--- Checks up to max_waiters waiters that watch the given jobs, which have just ended. It leaves their notices to
--- check_waiters, and reads no index from its start, so dead rows do not slow it down.
+-- Checks up to max_waiters dependent jobs that were waiting for the given jobs, which have just ended. This is a
+-- shortcut for check_waiters: it finds the dependents by the given ids and scans no index from its start, so dead rows
+-- do not slow it down. The link_notice rows of the ended jobs stay for check_waiters to delete.
 -- Locks: as check_waiters does. Index: job_waiter_watched_idx.
--- A function because each step must see the writes of the last, and one call cannot leave the lock with a frozen node.
+-- This is a stored function because each step must see the writes of the previous step. Also, with a single call, a
+-- node that freezes between statements cannot keep the lock.
 create function workhorse.check_watchers(ended uuid[], max_waiters integer, max_links integer)
 returns table (id uuid, queue text, type text, verdict text, wake_queue text)
 language plpgsql

@@ -1,9 +1,11 @@
--- Releases, fails or cancels a waiter that is overdue or whose prerequisites have all ended. A released job joins its
--- queue now, or with a concurrency key, as of the end of its last prerequisite, however late this check is.
--- Returns 'released', 'failed' or 'cancelled', or 'locked' if it changed nothing.
--- Locks: the job, then its run, then the prerequisites that make it fail; skips locked ones.
+-- Ends the wait of a dependent job whose prerequisites have all ended, or whose deadline has passed (overdue). The job
+-- is released to run, or it fails or is cancelled. Returns 'released', 'failed' or 'cancelled', or 'locked' if the job
+-- was locked and nothing changed.
+-- A released job joins its queue at the current time. If it has a concurrency key, it joins as of the time when its
+-- last prerequisite ended, so that a late check does not change the order within the key.
+-- Locks: the job, then its job_run row, then the prerequisites that make it fail; skips locked ones.
 -- Indexes: job_pk, job_run_pk, job_link_pk, job_outcome_pk, job_link_unsuccessful_idx.
--- A function because each step depends on the one before, and check_waiters runs as one statement.
+-- This is a stored function because each step depends on the one before, and check_waiters runs as one statement.
 create function workhorse.decide_waiter(of_waiter uuid, overdue boolean, moment timestamptz) returns text
 language plpgsql
 as $$
@@ -38,7 +40,8 @@ begin
     ), moment);
     return 'cancelled';
   elsif found then
-    -- A retry of these prerequisites is to revive this job, so it must not commit under an older snapshot.
+    -- Retrying a failed prerequisite must retry this job too. Rewriting the prerequisite's row makes a retry fail if
+    -- its snapshot is too old to see this job's failure.
     prerequisites := array(
       select locked.id
       from workhorse.job_link
@@ -47,7 +50,7 @@ begin
         select job.id
         from workhorse.job
         where job.id = target.id
-          -- once for all waiters that fail in this transaction
+          -- Skip a row that this transaction has already rewritten for another dependent.
           and job.xmin <> cast(pg_current_xact_id() as xid)
         for no key update skip locked
       ) as locked
@@ -56,7 +59,7 @@ begin
     update workhorse.job set retry_fence = retry_fence where id = any (prerequisites);
     perform workhorse.end_waiter(of_waiter, 'failed', jsonb_build_object(
       'type', 'prerequisite-failed', 'message', coalesce(
-        -- Name the job that really failed, since one that only failed with it cannot be retried on its own.
+        -- Name the job that failed first. A job that only failed because of its prerequisite cannot be retried alone.
         (
           select error ->> 'message'
           from workhorse.job_outcome
@@ -76,7 +79,8 @@ begin
     select greatest(job.created_at, (
       select max(coalesce(
         (select finished_at from workhorse.job_outcome where job_id = target.id),
-        -- Retried since the links were read. Without a time, this waiter would overtake those released just before.
+        -- The prerequisite was retried after the check read it. Use the current time, or this job would overtake the
+        -- dependents that were released just before.
         case when target.state in ('scheduled', 'ready', 'running', 'waiting') then workhorse.clock() end
       ))
       from workhorse.job_link

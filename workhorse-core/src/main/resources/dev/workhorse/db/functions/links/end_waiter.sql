@@ -1,6 +1,7 @@
--- Ends a waiter that never ran, as failed or cancelled. As with any unstarted job, cancelling frees its key.
--- Locks: the caller has locked the job and its run. Indexes: job_pk, job_run_pk.
--- A function because decide_waiter ends a waiter for three reasons.
+-- Ends a dependent job that never ran, as failed or cancelled, because of its prerequisites or its deadline. Cancelling
+-- it frees its key, as for any job that has not started.
+-- Locks: the caller has locked the job and its job_run row. Indexes: job_pk, job_run_pk.
+-- This is a stored function because decide_waiter ends a dependent for three reasons.
 create function workhorse.end_waiter(of_waiter uuid, ending text, cause jsonb, moment timestamptz) returns void
 language plpgsql
 as $$
@@ -17,7 +18,7 @@ begin
   ),
   \ir ../../../internal/state/end.part.sql
   update workhorse.job
-  -- Bulk recovery goes by due_at, so it reaches the prerequisites first.
+  -- A bulk retry or redrive works in the order of due_at, so this makes it reach the prerequisites first.
   set due_at = greatest(workhorse.first_due_at(job), moment),
       key_hash = case when ending = 'failed' then key_hash end
   where id = of_waiter;

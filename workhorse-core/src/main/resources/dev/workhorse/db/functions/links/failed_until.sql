@@ -1,7 +1,8 @@
--- Returns until when to keep a job that fails at the given time without an attempt, or null for the default retention.
--- The retention comes from the job's handler on the most recently started node that has one.
+-- Returns the end of the retention of a job that fails at the given time without having run, for example because a
+-- prerequisite failed. Null means the default retention. The retention comes from the job's handler on the most
+-- recently started node that has one.
 -- Locks nothing. Indexes: none; it scans worker, which is small.
--- A function because it names the counterpart of cancelled_until.
+-- This is a stored function because it is the counterpart of cancelled_until.
 create function workhorse.failed_until(job_type text, at timestamptz) returns timestamptz
 language sql stable
 as $$

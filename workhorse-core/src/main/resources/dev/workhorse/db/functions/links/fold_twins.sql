@@ -1,10 +1,13 @@
--- Returns each of the given jobs once, except that more than min_twins twins come as one row: the oldest, with the ids
--- of all. Twins have the same type, queue, state, parent and links, and no other tie to any job, so a walk through
--- their workflow needs to visit only one. The job "apart" is nobody's twin. If all jobs are members of
--- of_group, their links to it need not be compared. Nothing is folded if they have max_ties other ties of one kind.
+-- Collapses interchangeable jobs ("twins") into one row, so that the graph of a large workflow is cheap to read. Twins
+-- have the same type, queue, state, parent, prerequisites and dependents, and no other relation to any job.
+-- Returns each of the given jobs once. A set of more than min_twins twins comes as one row: id is the oldest job, and
+-- twins has all their ids. The job in the parameter apart is never collapsed. If all jobs are members of one group,
+-- pass its callback as of_group to save comparing those links. Nothing is collapsed if the jobs have max_ties or more
+-- relations of one kind.
 -- Locks nothing. Indexes: job_pk, job_child_uq, job_newer_idx, job_run_pk, job_outcome_pk, job_event_pk, job_link_pk,
 -- job_link_job_idx.
--- A function because it needs merge joins, which read each index in one pass instead of once for each job.
+-- This is a stored function because it needs merge joins, which read each index in one pass instead of once for each
+-- job.
 create function workhorse.fold_twins(ids uuid[], apart uuid, of_group uuid, min_twins integer, max_ties integer)
 returns table (id uuid, twins uuid[])
 language plpgsql stable
@@ -56,7 +59,7 @@ begin
     left join (
       select job_id, state from workhorse.job_outcome where job_id = any (ids)
     ) as outcome on outcome.job_id = job.id
-    -- A sum of hashes identifies the links.
+    -- Jobs with the same dependents have the same sum of hashes.
     left join (
       select job_id, count(*) as links, sum(uuid_hash_extended(waiter_id, hashtext(kind))) as hash
       from (

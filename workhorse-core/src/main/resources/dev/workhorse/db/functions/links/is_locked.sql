@@ -1,6 +1,7 @@
--- Returns whether another transaction has locked a job or its run.
+-- Returns whether another transaction has locked a job's row in job or job_run.
 -- Locks both if they are free, and never waits. Indexes: job_pk, job_run_pk.
--- A function because it names one step of check_waiters, whose lock and planner settings it relies on.
+-- This is a stored function because it gives a name to one step of check_waiters. It relies on the lock and the planner
+-- settings of that caller.
 create function workhorse.is_locked(of_job uuid) returns boolean
 language plpgsql
 as $$

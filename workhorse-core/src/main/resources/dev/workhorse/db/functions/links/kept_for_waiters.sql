@@ -1,9 +1,9 @@
--- Returns those of the given jobs that retention must keep, because a live job or a dead letter depends on them or on a
--- job that they took over from.
+-- Returns those of the given finished jobs that retention must keep, because they are prerequisites of a live job or of
+-- a dead letter. A job also counts as a prerequisite if it has taken over the work of one, for example as its redrive.
 -- Takes no lock itself: the caller has locked the jobs. Indexes: job_link_job_idx, job_waiter_pk, job_pk, job_run_pk,
 -- job_outcome_pk.
--- A function because its query takes a new snapshot, so it sees links that were committed before the caller got its
--- locks.
+-- This is a stored function because its query takes a new snapshot, so it sees links that were committed before the
+-- caller got its locks.
 create function workhorse.kept_for_waiters(jobs uuid[]) returns setof uuid
 language plpgsql volatile strict
 set enable_seqscan = off

@@ -1,8 +1,9 @@
--- Returns the job that a link to a prerequisite leads to now (see stand_in), and its state, which is null if the job
--- was removed, unless bridge_successors has noted its success. A superseded job that nothing took over from counts as
--- cancelled.
+-- Resolves a prerequisite of a dependent job. Returns the id and state of the job that now does the prerequisite's
+-- work: the job itself, or the redrive or newer job that has taken over from it (see stand_in).
+-- A superseded job without a successor is reported as cancelled. The state is null if the job was removed, unless
+-- bridge_successors has recorded that it succeeded.
 -- Locks nothing. Indexes: job_outcome_pk, job_run_pk.
--- A function because checks and views of links must see the same state.
+-- This is a stored function because dependency checks and lists of prerequisites must see the same state.
 create function workhorse.link_target(of_job uuid) returns table (id uuid, state text)
 language sql stable
 as $$

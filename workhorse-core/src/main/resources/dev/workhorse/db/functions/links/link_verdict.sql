@@ -1,7 +1,8 @@
--- Returns the state that a waiter ends in because of one link, given how its job ended: null for success. Returns null
--- if the link lets the waiter run. Among several links, the greatest verdict applies, so "failed" beats "cancelled".
+-- Returns the state in which a dependent job must end because of one prerequisite: 'failed', 'cancelled', or null if
+-- this prerequisite lets the job run. ended says how the prerequisite ended, and is null for success. Only links of the
+-- kind 'after' require success. With several prerequisites, take the maximum, so that 'failed' wins over 'cancelled'.
 -- Locks nothing.
--- A function because decide_waiter and the preview of an action must agree.
+-- This is a stored function because decide_waiter and the preview of an action must agree.
 create function workhorse.link_verdict(kind text, ended text) returns text
 language sql immutable
 as $$

@@ -1,8 +1,8 @@
--- Returns the prerequisites of a waiter, which is a dependent job or a group's callback, with their states. place is
--- the position in the waiter's list. A removed job keeps the state that the last check saw, or is "removed" if no check
--- saw it end.
+-- Returns the prerequisites of a dependent job, or the members of a group given its callback, with their states. place
+-- is the position in the list of prerequisites. For a prerequisite that was removed, the state is the one that the last
+-- dependency check saw, or "removed" if no check saw the job end.
 -- Locks nothing. Indexes: job_link_pk, job_waiter_pk, job_outcome_pk, job_run_pk.
--- A function because several statements list or count prerequisites.
+-- This is a stored function because several statements list or count prerequisites.
 create function workhorse.links_of(of_waiter uuid)
 returns table (place integer, job_id uuid, kind text, own boolean, state text)
 language sql stable

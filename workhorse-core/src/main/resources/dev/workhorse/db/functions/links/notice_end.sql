@@ -1,7 +1,8 @@
--- Adds a link_notice when the run of a watched job is deleted, so that check_waiters looks at the jobs that wait for
--- it.
+-- Trigger function that inserts a link_notice when a job that dependents are waiting for ends, so that check_waiters
+-- checks those dependents. It fires when a job_run row with watched = true is deleted.
 -- Locks no existing row.
--- A function because as a trigger it covers every statement that ends a job, including those of old nodes.
+-- This is a stored function because as a trigger it covers every statement that ends a job, including those of old
+-- nodes.
 create function workhorse.notice_end() returns trigger
 language plpgsql
 as $$

@@ -1,6 +1,8 @@
--- Makes the job_waiter row of a deleted dependent or callback due, so that check_waiters removes it and its links.
--- Locks that row, and waits for it. Index: job_waiter_pk.
--- A function because as a trigger it covers every statement that removes a job, including those of old nodes.
+-- Trigger function that cleans up after a dependent job or group callback is deleted. It makes the job's job_waiter row
+-- due for a check, and check_waiters then deletes that row and its job_link rows.
+-- Locks the job_waiter row, and waits for it. Index: job_waiter_pk.
+-- This is a stored function because as a trigger it covers every statement that removes a job, including those of old
+-- nodes.
 create function workhorse.notice_removal() returns trigger
 language plpgsql
 set enable_seqscan = off

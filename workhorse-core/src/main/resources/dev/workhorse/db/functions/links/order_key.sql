@@ -1,6 +1,7 @@
--- Returns a number for the queue and concurrency key of a job, or null if it has no such key.
+-- Hashes the queue and the concurrency key of a dependent job into job_waiter.order_key, by which dependents of the
+-- same key are released in order. Returns null if the job has no concurrency key.
 -- Locks nothing. Indexes: none.
--- A function because holding a waiter and checking it must compute the same number.
+-- This is a stored function because the statements that block and check a dependent must compute the same number.
 create function workhorse.order_key(of_queue text, of_key text) returns bigint
 language sql immutable
 as $$

@@ -1,7 +1,9 @@
--- Deletes up to max_links links of a waiter whose job was removed, and returns how many. It deletes the waiter once no
--- links remain, and otherwise leaves it due.
--- The caller has locked the waiter. Locks the links. Indexes: job_link_pk, job_waiter_pk.
--- A function because it names one step of check_waiters, whose lock and planner settings it relies on.
+-- Cleans up after a dependent job that was deleted. Deletes up to max_links of its job_link rows, and returns how many.
+-- If no links remain, it also deletes the job_waiter row. Otherwise that row stays due, so that the next check
+-- continues.
+-- The caller has locked the job_waiter row. Locks the links. Indexes: job_link_pk, job_waiter_pk.
+-- This is a stored function because it gives a name to one step of check_waiters. It relies on the lock and the planner
+-- settings of that caller.
 create function workhorse.remove_waiter(of_waiter uuid, moment timestamptz, max_links integer) returns integer
 language plpgsql
 as $$

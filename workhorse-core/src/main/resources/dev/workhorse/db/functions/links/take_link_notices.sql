@@ -1,8 +1,12 @@
--- Makes the waiters of ended jobs due for a check, for up to max_rows notices and waiters. A notice stays until no
--- waiter watches its job. The notice for a locked job applies once it is free, so its waiters cost nothing meanwhile.
--- Leaves out notices from before since. Locks the waiters, and skips locked ones.
+-- Processes link_notice, which lists prerequisites that have ended: makes the dependent jobs that watch them due for a
+-- check. Handles up to max_rows notices and dependents, and ignores notices from before since. A notice is deleted once
+-- no dependent watches its job any more.
+-- A notice with locked = true is about a job that a check found locked. That notice is processed only once the job is
+-- unlocked, so that its dependents are not checked in vain meanwhile.
+-- Locks the job_waiter rows, and skips locked ones.
 -- Indexes: link_notice_noted_idx, link_notice_pk, job_waiter_watched_idx, job_waiter_pk.
--- A function because it names one step of check_waiters, whose lock and planner settings it relies on.
+-- This is a stored function because it gives a name to one step of check_waiters. It relies on the lock and the planner
+-- settings of that caller.
 create function workhorse.take_link_notices(since timestamptz, moment timestamptz, max_rows integer) returns void
 language plpgsql
 as $$

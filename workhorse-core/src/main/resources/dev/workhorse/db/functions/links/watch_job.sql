@@ -1,8 +1,10 @@
--- Marks a live job as watched, so that notice_end reports when it ends. watching is false if its run is locked, gone
--- or has just changed. wake_queue names the queue of a ready job, whose workers need a wake-up because a claim may have
--- skipped the locked run.
--- Locks the run unless it is already watched, and never waits. Index: job_run_pk.
--- A function because it names one step of check_waiters, whose lock and planner settings it relies on.
+-- Sets job_run.watched on an unfinished prerequisite, so that the trigger notice_end reports when the job ends. The
+-- result watching is false if the row is locked, is gone or has just changed. If the job is ready, wake_queue names its
+-- queue. The caller must wake that queue's workers, because a claim may have skipped the row while this function had it
+-- locked.
+-- Locks the job_run row unless it is already watched, and never waits. Index: job_run_pk.
+-- This is a stored function because it gives a name to one step of check_waiters. It relies on the lock and the planner
+-- settings of that caller.
 create function workhorse.watch_job(of_job uuid, out watching boolean, out wake_queue text)
 language plpgsql
 as $$

@@ -1,7 +1,7 @@
 -- Returns until when to keep a job that is cancelled at the given time, or null for the default retention. The
 -- retention comes from the job's handler on the most recently started node that has one.
 -- Locks nothing. Indexes: none; it scans worker, which is small.
--- A function because jobs are also cancelled by nodes that lack their handler, in several statements.
+-- This is a stored function because jobs are also cancelled by nodes that lack their handler, in several statements.
 create function workhorse.cancelled_until(job_type text, at timestamptz) returns timestamptz
 language sql stable
 as $$

@@ -1,8 +1,9 @@
--- Returns whether a job and its parent are both dead letters, and the parent cannot continue without this child. That
--- is so if the parent waited for it or failed at any of its children, unless the handler caught this child's failure.
--- When you ask about many children, pass parent_error to read it only once.
+-- Returns whether a failed child job must be retried together with its failed parent. That is the case if both are dead
+-- letters, and the parent either waited for this child or failed while it collected the results of its children. It is
+-- not the case if the parent's handler caught this child's failure.
+-- When you ask about many children of one parent, pass parent_error, so that the error is read only once.
 -- Locks nothing. Indexes: job_pk, job_outcome_pk, job_wait_pk.
--- A function because a retry and the check for its obstacles must agree on the children.
+-- This is a stored function because a retry and the check of its preconditions must agree on the children.
 create function workhorse.blocks_parent(of_job uuid, parent_error jsonb default null) returns boolean
 language plpgsql stable
 set enable_seqscan = off
@@ -10,7 +11,7 @@ as $$
 begin
   return exists (
     select
-    -- Without the offset, the join on parent_id would let the planner read all of job_child_uq.
+    -- Without "offset 0", the join on parent_id would let the planner read all of job_child_uq.
     from (select id, parent_id, child_name from workhorse.job where id = of_job offset 0) as job
     join workhorse.job_outcome as child on child.job_id = job.id
     join workhorse.job_outcome as parent on parent.job_id = job.parent_id

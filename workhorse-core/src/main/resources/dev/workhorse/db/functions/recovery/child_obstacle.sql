@@ -1,9 +1,12 @@
--- Returns why a retry of a dead letter would fail again at one of its descendants, or null. child-lost: a child that it
--- failed at was removed, cancelled, erased or redriven. child-dismissed: a job that it needs was dismissed. Dismissed
--- jobs are no obstacle with with_dismissed, or from named_job down if the operator named a dismissed job.
--- It also returns the failure_state of the dead letter, or of a descendant that it needs.
+-- Checks whether retrying a dead letter is pointless because of one of its descendants. Returns null if the retry may
+-- go ahead, or else the reason:
+-- - child-lost: a child whose failure made the job fail was removed, cancelled, erased or redriven;
+-- - child-dismissed: a job that must be retried with it was dismissed;
+-- - the result of failure_state, for the dead letter or for a descendant that must be retried with it.
+-- Dismissed jobs are allowed if with_dismissed is true. If named_job, the job that the operator asked to retry, is
+-- dismissed itself, then it and its dismissed descendants are allowed too.
 -- Locks nothing. Indexes: job_child_uq, job_pk, job_outcome_pk, checkpoint_pk, job_event_pk.
--- A function because it is recursive, and single and bulk recovery share it.
+-- This is a stored function because it is recursive, and single and bulk recovery share it.
 create function workhorse.child_obstacle(of_job uuid, named_job uuid, with_dismissed boolean) returns text
 language plpgsql stable strict
 set enable_seqscan = off
@@ -25,7 +28,7 @@ begin
   elsif outcome.dismissed and not with_dismissed then
     return 'child-dismissed';
   elsif outcome.has_steps is null then
-    -- Starting a child is a step.
+    -- Starting a child stores a checkpoint, so a job without checkpoints has no children.
     return null;
   end if;
   if exists (

@@ -1,6 +1,6 @@
 -- Returns whether an attempt failed while it collected the results of its children, judging by its error.
 -- Locks nothing.
--- A function because several recovery queries share this rule.
+-- This is a stored function because several recovery queries share this rule.
 create function workhorse.failed_at_child(error jsonb) returns boolean
 language sql immutable
 as $$

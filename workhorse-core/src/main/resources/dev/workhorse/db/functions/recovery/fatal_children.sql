@@ -1,7 +1,7 @@
--- Returns the step names of the children whose failure ended an attempt, given its error. Nodes of schema version 1
--- name only the first one, in the message.
+-- Returns the step names of the child jobs whose failure made an attempt of their parent fail, given that attempt's
+-- error. Errors stored by nodes of schema version 1 name only the first child, in the message text.
 -- Locks nothing.
--- A function because it keeps both forms of the error out of child_obstacle.
+-- This is a stored function because it keeps both forms of the error out of child_obstacle.
 create function workhorse.fatal_children(error jsonb) returns setof text
 language sql immutable
 as $$

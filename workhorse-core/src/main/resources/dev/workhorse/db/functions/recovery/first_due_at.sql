@@ -1,7 +1,7 @@
 -- Returns when a job first became due, which is its position in the queue: job.due_at if that is stored, or else the
 -- latest of its acceptance, its requested time, and the end of its delay or debounce window.
 -- Locks nothing.
--- A function because retries, replacements and bulk actions must order jobs alike.
+-- This is a stored function because retries, replacements and bulk actions must order jobs alike.
 create function workhorse.first_due_at(job workhorse.job) returns timestamptz
 language sql stable
 as $$

@@ -1,7 +1,10 @@
--- Returns whether a held occurrence lets later jobs of its ordered key pass. It does so while it waits for a job of its
--- schedule that has not started under this key, since it might block that job, or a job that that one waits for.
+-- Prevents a deadlock in an ordered queue. A retried or redriven occurrence of a recurring job is blocked until the
+-- other occurrences of its schedule have ended. Returns whether later jobs with its concurrency key may overtake the
+-- blocked occurrence meanwhile.
+-- They may if it waits for an occurrence that has not started under this same key. Otherwise the blocked occurrence
+-- could block that other occurrence, or a job that the other one waits for.
 -- Locks nothing. Indexes: recurring_job_pk, removed_recurring_job_pk, job_run_pk, job_run_schedule_idx.
--- A function so that a claim prepares these lookups only if it meets such an occurrence.
+-- This is a stored function so that a claim prepares these lookups only if it meets a blocked occurrence.
 create function workhorse.gives_way(of_schedule text, of_queue text, of_key text) returns boolean
 language plpgsql stable
 set enable_seqscan = off

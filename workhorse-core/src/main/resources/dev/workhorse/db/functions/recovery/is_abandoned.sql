@@ -1,7 +1,8 @@
--- Returns whether a job was to be cancelled with an ancestor that has since been cancelled, superseded or purged. The
--- cancellation did not reach the job if it, or a job in between, had already failed.
+-- Returns whether a job should have been cancelled together with an ancestor that has since been cancelled, superseded
+-- or purged. The cancellation does not reach a job that had already failed, or whose ancestor in between had. Such a
+-- dead letter must not be retried or redriven.
 -- Locks nothing. Indexes: job_pk, job_run_pk, job_outcome_pk, job_event_pk.
--- A function because it is recursive, and recovery and retention share it.
+-- This is a stored function because it is recursive, and recovery and retention share it.
 create function workhorse.is_abandoned(of_job uuid) returns boolean
 language plpgsql stable strict
 set enable_seqscan = off

@@ -1,7 +1,7 @@
 -- Returns a job and those of its ancestors that are still stored. The distance is 0 for the job itself and 1 for its
 -- parent.
 -- Locks nothing. Index: job_pk.
--- A function because several recovery statements need this recursion.
+-- This is a stored function because several recovery statements need this recursion.
 create function workhorse.lineage(of_job uuid) returns table (id uuid, distance integer)
 language sql stable
 as $$

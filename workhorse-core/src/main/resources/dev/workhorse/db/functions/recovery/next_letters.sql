@@ -1,8 +1,10 @@
--- Returns the next 1,000 dead letters before a cursor that may be open, latest first, and whether each has a successor.
--- It skips those that failed before failed_from, or whose class shows that they cannot match error_filter. row_id is
--- the ctid of the outcome, for callers that need its error.
+-- Returns the next page of 1,000 dead letters before the cursor (before_at, before_id), latest first. It leaves out
+-- dead letters that were dismissed or are already flagged as taken_over, that failed before failed_from, or whose
+-- exception class cannot match error_filter.
+-- closed is true if a redrive or a newer job has taken over from the dead letter. row_id is the ctid of the job_outcome
+-- row, for callers that need the error.
 -- Locks nothing. Indexes: job_outcome_pending_idx, job_pk, job_event_pk.
--- A function because counts, groups and maintenance must scan dead letters alike.
+-- This is a stored function because counts, groups and maintenance must scan dead letters alike.
 create function workhorse.next_letters(
   before_at timestamptz, before_id uuid, failed_from timestamptz, error_filter text
 )

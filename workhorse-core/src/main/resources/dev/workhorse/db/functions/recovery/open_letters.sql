@@ -1,8 +1,10 @@
--- Returns the latest max_letters dead letters that were not dismissed, redriven or replaced. Null leaves a filter out,
--- and error_filter only rules out what error_may_match does. It looks past ten times as many closed letters that
--- maintenance has yet to mark. A last row of nulls says that there may be more.
+-- Returns the latest max_letters open dead letters: those that were not dismissed, redriven or replaced by a newer job.
+-- A null filter parameter is ignored. error_filter is applied only as far as error_may_match can, so the caller must
+-- still apply error_matches.
+-- The scan skips redriven or replaced dead letters that maintenance has not flagged yet, and gives up after 10 *
+-- max_letters of them. If either limit was reached, a last row of nulls tells the caller that there may be more.
 -- Locks nothing. Indexes: those of next_letters.
--- A function because it loops, and counts, groups and issues must cover the same dead letters.
+-- This is a stored function because it loops, and counts, groups and issues must cover the same dead letters.
 create function workhorse.open_letters(
   failed_from timestamptz, failed_until timestamptz, error_filter text, max_letters integer
 )

@@ -1,10 +1,13 @@
--- Returns why a dead letter must not be retried or redriven, or null. parent-cancelled: see is_abandoned.
--- schedule-changed: its recurring job now has another type or payload. possibly-outdated, only in bulk: newer content
--- may have run, because its recurring job was removed or an earlier release erased its key. The last two are judged by
--- the root of its ancestors, if that has failed. erased: its data is gone. For further obstacles, see
--- failure_obstacle.
+-- Checks the preconditions for retrying or redriving a dead letter. Returns null if they are met, or else the reason:
+-- - erased: the job's data was erased;
+-- - a result of failure_obstacle;
+-- - parent-cancelled: see is_abandoned;
+-- - schedule-changed: the job's recurring job now has another type or payload;
+-- - possibly-outdated, only with in_bulk: a job with newer content may have run, because the recurring job was removed,
+--   or because an earlier release of Workhorse dropped the job's key.
+-- For a child job, the last two are checked on its topmost ancestor, and only if that ancestor has failed.
 -- Locks nothing. Indexes: job_pk, job_outcome_pk, job_event_pk, recurring_job_pk.
--- A function because single and bulk recovery must refuse the same jobs.
+-- This is a stored function because single and bulk recovery must refuse the same jobs.
 create function workhorse.recovery_obstacle(of_job uuid, in_bulk boolean) returns text
 language plpgsql stable strict
 set enable_seqscan = off

@@ -1,7 +1,8 @@
--- Returns the successor of a dead letter, but ignores its own redrives, because an operator who names a dead letter
--- may redrive it again.
+-- Returns the newer job that has replaced a dead letter, or null. Unlike the function successor, it ignores the dead
+-- letter's own redrives, because an operator may redrive a single dead letter more than once.
 -- Locks nothing. Indexes: job_pk, job_outcome_pk, job_event_pk.
--- A function because the views of a dead letter must name the job for which its redrive is refused.
+-- This is a stored function because the views of a dead letter must name the same job as the error that refuses its
+-- redrive.
 create function workhorse.replaced_by(of_job uuid) returns uuid
 language plpgsql stable strict
 set enable_seqscan = off

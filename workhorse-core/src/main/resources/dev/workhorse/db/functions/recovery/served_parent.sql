@@ -1,7 +1,7 @@
--- Returns the parent that a job works for, or null, given the job's parent_id and redrive_of. A redrive has no parent
--- of its own, and works for the parent of the original dead letter.
+-- Returns the effective parent of a job, or null, given the job's parent_id and redrive_of. A redrive has no parent_id
+-- of its own, so its effective parent is the parent of the original dead letter.
 -- Locks nothing. Index: job_pk.
--- A function because it loops over a chain of redrives.
+-- This is a stored function because it loops over a chain of redrives.
 create function workhorse.served_parent(parent_id uuid, redrive_of uuid) returns uuid
 language plpgsql stable
 set enable_seqscan = off

@@ -1,7 +1,9 @@
--- Returns the job that now stands for a given one, which can be the job itself. It follows taken_over_by to the end.
--- Among several redrives it takes one that succeeded, or else the last.
+-- Returns the job that now does the work of a given job. If the job failed or was superseded, and a redrive or a newer
+-- job took over, the function follows that chain to its end (see taken_over_by). Otherwise it returns the job itself.
+-- Among several redrives it prefers one that succeeded, and otherwise takes the latest.
 -- Locks nothing. Indexes: job_outcome_pk, job_pk, job_event_pk.
--- A function because it is recursive, and links, awaiting callers and recovery must agree on the job.
+-- This is a stored function because it is recursive, and dependency checks, callers that await a result, and recovery
+-- must agree on the job.
 create function workhorse.stand_in(of_job uuid) returns uuid
 language plpgsql stable strict
 set enable_seqscan = off

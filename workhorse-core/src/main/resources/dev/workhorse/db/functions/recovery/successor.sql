@@ -1,14 +1,17 @@
--- Returns the job that took over from a job or from a failed ancestor, or null. A dead letter that has one is no
--- longer recovered. A redrive also gives way to a request that took the key of its dead letter.
+-- Returns the job that has taken over the work of a failed job or of one of its failed ancestors, or null. That
+-- successor is a redrive or a newer job. A dead letter that has a successor is no longer retried or redriven. If the
+-- given job is itself a redrive, a newer request that took the key of the original dead letter also counts as its
+-- successor.
 -- Locks nothing. Indexes: job_pk, job_outcome_pk, job_event_pk.
--- A function because it loops over ancestors, and recovery, retention and the lists of dead letters share it.
+-- This is a stored function because it loops over ancestors, and recovery, retention and the lists of dead letters
+-- share it.
 create function workhorse.successor(of_job uuid) returns uuid
 language plpgsql stable strict
 set enable_seqscan = off
 as $$
 declare
   member uuid := of_job;
-  -- Set while member is the dead letter of this redrive.
+  -- While the loop visits the original of a redrive, this is the id of that redrive.
   came_from uuid;
   seen record;
 begin

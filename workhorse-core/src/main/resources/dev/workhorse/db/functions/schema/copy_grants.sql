@@ -1,8 +1,8 @@
--- Grants a new table or view to the application's roles, with the row privileges that they have on job_run. Those are
--- the roles that may insert into job_run, so read-only roles get nothing. Call it in the change set that creates the
--- table.
+-- Gives the application's roles the same select, insert, update and delete privileges on a new table or view that they
+-- have on job_run. Only roles that may insert into job_run count, so read-only roles get nothing. Call the function in
+-- the change set that creates the table.
 -- Locks no job data.
--- A function because each grant is dynamic SQL.
+-- This is a stored function because each grant is dynamic SQL.
 create function workhorse.copy_grants(new_table text) returns void
 language plpgsql
 as $$

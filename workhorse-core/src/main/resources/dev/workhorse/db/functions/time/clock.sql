@@ -1,7 +1,7 @@
--- Returns the current time, which advances within a transaction. The qualified name keeps a search_path from
--- substituting another clock.
+-- Returns the current time for all of Workhorse's statements. Unlike now(), it advances within a transaction. The call
+-- is qualified with pg_catalog, so that no search_path can substitute another function.
 -- Locks nothing.
--- A function because tests replace it to move the time of every statement.
+-- This is a stored function because tests replace it to move the time of every statement.
 create function workhorse.clock() returns timestamptz
 language sql volatile
 as $$

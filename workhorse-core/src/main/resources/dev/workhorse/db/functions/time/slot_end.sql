@@ -1,7 +1,7 @@
 -- Returns the end of the fixed time slot that contains a time. Slots are counted from the epoch, so all nodes agree on
 -- them.
 -- Locks nothing.
--- A function because several statements must compute the same slots.
+-- This is a stored function because several statements must compute the same slots.
 create function workhorse.slot_end(at timestamptz, slot_ms bigint) returns timestamptz
 language sql stable
 as $$

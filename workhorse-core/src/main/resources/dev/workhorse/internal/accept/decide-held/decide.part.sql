@@ -1,4 +1,5 @@
--- The whole statement of decide-held.sql, which describes it.
+-- Decides enqueue requests whose key an existing job already has. This is the body of decide-held.sql, whose header
+-- describes the result and the locks. It is a part so that lock-and-decide-held.sql can include it too.
 with bound as materialized (
   select
     \ir ../limit-wait.part.sql

@@ -1,6 +1,8 @@
--- Gives the new request to the jobs that were judged replaced, and its payload to those that were judged retained,
--- unless they were erased.
--- Expects request and judged. Defines replaced_run (ord, delay_ms), where delay_ms is null for a job behind another.
+-- Applies two decisions of judge.part.sql to the jobs that own the requests' keys. With 'replaced', the job takes over
+-- the content and options of the new request. With 'retained', the finished job takes only the new payload, unless the
+-- job was erased.
+-- Expects request and judged. Defines replaced_run (ord, delay_ms), where delay_ms is null for a job that waits for an
+-- earlier job of its key to end.
 replacing as (
   select
     request.*, cast(cast(request.options as jsonb) ->> 'delay' as bigint) as delay_ms, judged.id as job_id,
@@ -11,7 +13,8 @@ replacing as (
   from judged
   join request on request.ord = judged.ord
   where judged.decision = 'replaced'
-    -- The children and events of a job that has run belong to the request that it gives up.
+    -- A job that has already run may have children and events with data of its old request. Record that for erasures
+    -- before the request is overwritten.
     and (
       judged.stage in ('new', 'behind')
       or (

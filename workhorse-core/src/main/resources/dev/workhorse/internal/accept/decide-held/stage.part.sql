@@ -1,9 +1,13 @@
--- How far the holder of a key has come: new, behind a started job, started, or to be retried.
+-- An expression that classifies how far the job that owns a key has progressed:
+-- - behind: it waits for another job to end;
+-- - started: it is running, or suspended in a wait;
+-- - retried: it has run before, and waits for another attempt;
+-- - new: it has not run yet.
 -- Expects job_run and replaceable (retry_fence, forced).
 case
   when job_run.after_id is not null then 'behind'
   when job_run.state in ('running', 'waiting') or job_run.suspended then 'started'
-  -- a released attempt is not counted, but may have stored steps
+  -- An attempt that its node released is not counted in job_run.attempt, but may have stored steps.
   when job_run.attempt > 0
     or replaceable.retry_fence is not null
     or (replaceable.forced and job_run.fence > 0 and not job_run.ahead)

@@ -1,5 +1,7 @@
--- Ends the jobs that give way to a newer one. A handler that still runs counts as lingering until it returns.
--- Expects request, the rows of the call, and judged from judge.part.sql, which has the fate of each holder.
+-- Ends the jobs that a newer request with the same key supersedes. If the handler of such a job is still running, it is
+-- recorded in lingering_handler, so that limits count it until it returns.
+-- Expects request, with one row per enqueue request, and judged from judge.part.sql, whose column fate selects the
+-- jobs.
 ending as (
   select judged.id as job_id, 'superseded' as state, judged.at, request.id as newer_id
   from judged

@@ -1,7 +1,9 @@
--- Lists those of the given jobs of an erasure that were removed or replaced since the count, a replaced one with the
--- criteria that it must still match. An erasure that an old node has prepared has none.
--- heirs are the relatives that the counted request has left behind. After several replacements, one that was born
--- since the count may belong to another request, so it is left out.
+-- Finds the jobs of a bulk erasure that changed between its preview and its execution. Lists those of the given jobs
+-- that were removed, or were replaced by a newer request. A replaced job is erased only if it still matches the
+-- returned criteria, which are null if an older release prepared the erasure.
+-- heirs lists related jobs and events, such as children, that the previewed request created before it was replaced. If
+-- the job was replaced more than once, relatives created after the preview are left out, because they may belong to
+-- another request.
 -- Locks: none.
 -- Indexes: bulk_action_pk, bulk_action_job_id_idx, job_pk, event_pk, job_origin_pk.
 select given.id, job.id is null as removed, action.criteria, array(

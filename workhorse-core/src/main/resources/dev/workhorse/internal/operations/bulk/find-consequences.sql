@@ -1,9 +1,12 @@
--- Counts the unselected jobs that a bulk action will end or start, by kind, with a few of their types and one of the
--- jobs. If the action :removes its jobs, they end in the state :ending, which spreads to children and dependents. A
--- waiter or parent that is left with nothing to wait for continues. The relatives that a retry reruns or an erasure
--- cancels are in the list :notes_id, which this statement deletes. If the action :reruns jobs, those that still lack a
--- prerequisite fail again. Each job that fails starts its failure handler.
--- Locks: the entries of that list.
+-- For the preview of a bulk action, counts the jobs that were not selected but will end or start as a side effect.
+-- Returns one row per kind of effect, with a few job types and one example job. The effects are:
+-- - If :removes is true, the selected jobs end in the state :ending. Their children and dependents may end with them,
+--   and a dependent or parent that has nothing left to wait for continues.
+-- - If :reruns is true, the rerun jobs whose prerequisite is still failed or removed will fail again.
+-- - Each job that fails starts its failure handler, if it has one.
+-- The caller has stored the related jobs that a retry reruns, or an erasure cancels, in bulk_action_job under the id
+-- :notes_id. This statement reads those rows and deletes them.
+-- Locks: the deleted rows.
 -- Indexes: bulk_action_job_pk, bulk_action_job_id_idx, job_pk, job_child_uq, job_link_pk, job_link_job_idx,
 -- job_run_pk, job_outcome_pk, job_wait_pk, job_waiter_pk, job_link_unsuccessful_idx, failure_handler_pk.
 with recursive spreading (job_id, state, selected) as (
@@ -27,7 +30,7 @@ with recursive spreading (job_id, state, selected) as (
     where workhorse.link_verdict(link.kind, spreading.state) is not null
       and (select after_id = job_id from workhorse.job_run where job_id = link.waiter_id)
     union all
-    -- Another prerequisite may have failed already.
+    -- Another prerequisite of this job may have failed already, and then the job fails instead of being cancelled.
     select spreading.job_id, max(workhorse.link_verdict(link.kind, link.state))
     from workhorse.links_of(spreading.job_id) as link
     where not spreading.selected and link.state in ('failed', 'removed')
@@ -41,7 +44,8 @@ with recursive spreading (job_id, state, selected) as (
 ending as materialized (
   select job_id, max(state) as state, bool_or(selected) as selected from spreading group by job_id
 ),
--- The jobs that wait for ending ones and do not end with them, and how many of their waits end.
+-- The jobs that wait for the ending jobs but do not end with them, and how many of their prerequisites and children
+-- end.
 waiter as materialized (
   select job_id, count(*) filter (where by_link) as links, count(*) filter (where not by_link) as children
   from (

@@ -1,4 +1,7 @@
--- Lists the heirs of the given origins that the erasure :id does not reach yet. The jobs of an event stand for it.
+-- Finds the jobs that a bulk erasure must add because they descend from a matching job that was removed or replaced.
+-- :origin_ids and :marks identify the job_origin rows that matched the erasure's criteria. Returns the jobs to which
+-- those rows point (heir_id), except those that the erasure :id already covers. If a row points to an event that has
+-- jobs, these jobs are returned instead of the event.
 -- Locks: none.
 -- Indexes: job_origin_pk, bulk_action_job_pk and those of find-family.sql.
 with recursive

@@ -1,4 +1,5 @@
--- Whether the job given.id may have relatives: it has a parent, a child or a link, or a redrive created it.
+-- A condition: the job given.id may have related jobs. It has a parent, a child, a prerequisite or a dependent, or it
+-- is the redrive of a dead letter.
 coalesce(
   (select coalesce(job.parent_id, job.redrive_of) is not null from workhorse.job where job.id = given.id)
   or (select true from workhorse.job where job.parent_id = given.id limit 1)

@@ -1,2 +1,3 @@
--- Whether job holds a key that will drop requests once the job is erased.
+-- A condition on a row of job: the job owns a key that has not expired. An erased job keeps that key, so new requests
+-- with the key will be dropped.
 num_nulls(job.key_hash) = 0 and coalesce(job.key_expires_at > workhorse.clock(), true)

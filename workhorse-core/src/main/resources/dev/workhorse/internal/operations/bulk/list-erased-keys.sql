@@ -1,5 +1,6 @@
--- Lists the first :max_keys keys that the jobs of an erasure hold. Idempotency keys come last, because they name one
--- request, while people may share the others.
+-- For the preview of a bulk erasure, lists up to :max_keys keys that will stay reserved by the erased jobs. Idempotency
+-- keys come last, because each identifies a single request, while a key of another mode may be shared by the requests
+-- of several people.
 -- Locks: none.
 -- Indexes: bulk_action_job_pk and those of find-family.sql.
 with recursive

@@ -1,4 +1,6 @@
--- Lists the live members that a group created, before a position in its list, from last to first.
+-- Lists the unfinished members of the group whose callback is the job :id, from last to first, starting before the
+-- position :before. Only members that were enqueued together with the group count (job_link.own), and no existing jobs
+-- that it merely waits for.
 -- Locks: none.
 -- Indexes: job_link_pk, job_waiter_pk, job_outcome_pk, job_run_pk.
 select link.place, link.job_id

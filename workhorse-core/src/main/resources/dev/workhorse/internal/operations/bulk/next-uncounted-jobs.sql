@@ -1,4 +1,5 @@
--- Lists the next jobs of a bulk action that may have relatives, and that note-relatives.sql has not noted yet.
+-- For the preview of a bulk action, lists the next selected jobs whose related jobs still have to be counted. These are
+-- the jobs that may have related jobs, and that note-relatives.sql has not yet stored under the id :notes_id.
 -- Locks: none.
 -- Indexes: bulk_action_job_id_idx, job_pk, job_child_uq, job_link_pk, job_link_job_idx.
 select given.id

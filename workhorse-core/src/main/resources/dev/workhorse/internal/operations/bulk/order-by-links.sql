@@ -1,6 +1,8 @@
--- Corrects the order of a bulk action by links, and returns the action. A job that is to be removed goes before all
--- that it waits for, and a dead letter goes after them, at any depth and also through jobs that are not selected.
--- Locks: the entries that it moves.
+-- Reorders the jobs of a bulk action so that dependencies are respected, and returns the action. If the action removes
+-- jobs, a dependent is processed before its prerequisites. If it retries or redrives dead letters, a dependent is
+-- processed after them. This applies at any depth, even through jobs that are not selected. The order is stored in the
+-- sort key bulk_action_job.turn.
+-- Locks: the bulk_action_job rows that it updates.
 -- Indexes: bulk_action_pk, bulk_action_job_pk, bulk_action_job_id_idx, job_link_job_idx, job_run_pk,
 -- job_outcome_pk.
 with recursive direct as materialized (
@@ -14,7 +16,7 @@ reached (job_id, turn, waits) as (
   select
     head.job_id, (select turn from workhorse.bulk_action_job where job_id = head.job_id and action_id = :id limit 1),
     false
-  -- Starting only from the heads of chains keeps the work linear.
+  -- Starting only from jobs that depend on no selected job keeps the work linear.
   from (select job_id from direct except select waiter_id from direct) as head
   union
   select
@@ -28,7 +30,7 @@ reached (job_id, turn, waits) as (
   where case
     when own.turn is not null then true
     when :removes then (select true from workhorse.job_run where job_id = link.waiter_id)
-    -- The waiters of a job that was taken over now wait for its successor.
+    -- Stop at a job that a successor has taken over from, because its dependents now wait for that successor.
     else (
       select state = 'failed' and workhorse.successor(job_id) is null
       from workhorse.job_outcome
@@ -40,7 +42,8 @@ corrected as materialized (
   select
     (select ctid from workhorse.bulk_action_job where job_id = found.job_id and action_id = :id limit 1) as row_id,
     case when :removes then min(found.turn) else max(found.turn) end as turn
-  -- The limit ends a cycle, which a job can close by taking over from its own prerequisite's prerequisite.
+  -- The limit stops the recursion on a cycle. A cycle can arise when a job takes over from one of its own indirect
+  -- prerequisites.
   from (
     select * from reached limit (select 100000 + 1000 * total from workhorse.bulk_action where id = :id)
   ) as found

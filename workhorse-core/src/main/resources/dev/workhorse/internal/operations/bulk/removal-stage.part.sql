@@ -1,9 +1,11 @@
--- The stage in which an action removes the job given.id, or no row unless it :removes. Removing a job wakes its parent.
--- If the job blocks others, because it has a slot or is the first of its concurrency key, it also lets them start. So
--- the stages are:
--- 1. jobs that wait behind another job;
--- 2. jobs that neither block others nor descend from one that does, parents before children;
--- 3. the other families, parents before children, and at each depth those that block last;
+-- A query for the sort rank ("stage") of the job given.id in a bulk action that removes jobs. Lower stages go first.
+-- Returns no row unless :removes is true.
+-- Removing a job wakes its parent. If the job blocks others, because it is running or is first in line for its
+-- concurrency key, removing it also lets those others start. The stages keep jobs from starting just before they are
+-- removed:
+-- 1. jobs that wait for another job to end;
+-- 2. jobs that do not block others and have no ancestor that does, parents before children;
+-- 3. the remaining parents and descendants, parents before children, and at each depth the blocking jobs last;
 -- 4. jobs that block others and have no children.
 select case
   when run.after_id is not null then -15
@@ -23,7 +25,7 @@ cross join lateral (
       own.holds_key or own.worker is not null or (
         own.concurrency_key is not null
         and own.ctid = (select row_id from workhorse.first_in_order(own.queue, own.concurrency_key))
-        -- first_in_order skips a running holder, which this job waits behind
+        -- first_in_order ignores running jobs, so also check that no running job occupies the key.
         and (
           select true
           from workhorse.job_run as holder

@@ -1,4 +1,5 @@
--- Defines root (id), the jobs of the erasure :id, and their family.
+-- Defines root (id), the jobs selected for the bulk erasure :id, and family (id), which adds the related jobs and
+-- events that are erased with them.
 root as (
   select job_id as id from workhorse.bulk_action_job where action_id = :id
 ),

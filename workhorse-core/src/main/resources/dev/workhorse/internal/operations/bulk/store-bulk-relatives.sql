@@ -1,4 +1,5 @@
--- Stores how many unselected jobs end or are retried with those of a bulk action, and returns the action.
+-- For the preview of a bulk action, stores how many jobs that were not selected will end or be retried together with
+-- the selected jobs. Returns the action.
 -- Locks: the action.
 -- Index: bulk_action_pk.
 update workhorse.bulk_action

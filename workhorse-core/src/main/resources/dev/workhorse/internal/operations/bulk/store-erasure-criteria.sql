@@ -1,6 +1,8 @@
--- Stores what the jobs of an erasure have matched. Each of them that was ever replaced will be compared again, because
--- that may have happened between the scan and its selection.
--- Locks: the action and those entries.
+-- Stores the search criteria by which the jobs of a bulk erasure were selected, so that a job that a newer request
+-- replaces can be checked against them again. Also resets the stored replacement counts to 0, which forces that check
+-- for every job that was ever replaced. The replacement may have happened after the search but before the job was added
+-- to the action.
+-- Locks: the action and the updated bulk_action_job rows.
 -- Indexes: bulk_action_pk, bulk_action_job_pk.
 with replaced as (
   update workhorse.bulk_action_job set replacements = 0 where action_id = :id and replacements > 0

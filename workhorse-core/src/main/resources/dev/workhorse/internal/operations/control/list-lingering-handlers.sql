@@ -1,4 +1,5 @@
--- Lists the lingering handlers of live nodes, oldest first.
+-- Lists the lingering handlers of live nodes, oldest first. A lingering handler is still running although its attempt
+-- is over, for example after a timeout.
 -- Locks: none.
 -- Indexes: none; it scans lingering_handler and worker, which are small.
 select handler.job_id, handler.queue, handler.type, handler.cause, handler.since, worker.name as node

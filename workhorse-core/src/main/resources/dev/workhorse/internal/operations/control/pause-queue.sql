@@ -1,6 +1,7 @@
--- Pauses a queue for an operator until a time, which may be infinity, and records the actor and the reason. This
--- replaces any other end. An open breaker stays open. Returns the current time, and whether it changed the pause: not
--- if the time has passed, or an operator has set it before.
+-- Pauses a queue on behalf of an operator until :until, which may be infinity, and records the actor and the reason.
+-- This overrides the end of any existing pause, but does not close an open circuit breaker.
+-- Returns the current time, and whether the pause changed. Nothing changes if :until is in the past, or if an operator
+-- has already paused the queue until that same time.
 -- Locks: the queue's row in queue_control. Waits for an open transaction that pauses or resumes the same queue.
 -- Index: queue_control_pk.
 with moment as materialized (

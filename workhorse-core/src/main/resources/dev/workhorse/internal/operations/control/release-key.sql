@@ -1,8 +1,8 @@
--- Frees the key of a job, found by :id or by :key_hash, and records the actor and the reason. Returns no row if no key
--- is held.
--- The key of a live or failed job is only expired, and its hash stays, so that the next request is recorded as newer.
--- Its mode gets the prefix released-, so that no request replaces, follows or supersedes the job. A failed job with a
--- dedupe or debounce key needs no prefix.
+-- Releases the key of a job on behalf of an operator, so that the next request with that key is accepted as a new job.
+-- Finds the job by :id or by :key_hash, and records the actor and the reason. Returns no row if the job owns no key.
+-- A live or failed job keeps the key's hash, and the key only expires, so that the next request is recorded as the
+-- job's successor. Its key_mode gets the prefix "released-", so that no request replaces, follows or supersedes the
+-- job. A failed job with a dedupe or debounce key does not need that prefix.
 -- Locks: the job.
 -- Indexes: job_pk, job_key_hash_uq, job_outcome_pk, job_run_pk.
 with moment as materialized (
@@ -30,7 +30,7 @@ released as (
   where job.id = coalesce(
       cast(:id as uuid), (select holder.id from workhorse.job as holder where holder.key_hash = :key_hash)
     )
-    -- "is not null" would allow a scan of all keys
+    -- num_nulls means "is not null", but keeps the planner from scanning the whole index of keys.
     and num_nulls(job.key_hash) = 0
     and job.key_mode not like 'released-%'
     and (

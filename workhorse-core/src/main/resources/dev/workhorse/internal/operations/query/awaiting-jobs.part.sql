@@ -1,5 +1,7 @@
--- The jobs that wait for a job, or have failed because of it, as a query. It reads :max_awaited links, and none counts
--- once another job has taken over. Expects troubled (job_id, failed).
+-- A subquery for the ids of the jobs that wait for the job troubled.job_id, or have failed because of it: its
+-- dependents, up to :max_awaited, and its parent. Returns no rows if a redrive or a newer job has taken over from that
+-- job.
+-- Expects troubled (job_id, failed).
 -- Indexes: job_link_job_idx, job_wait_pk, job_pk, job_run_pk, job_outcome_pk.
 select waiter_id
 from (

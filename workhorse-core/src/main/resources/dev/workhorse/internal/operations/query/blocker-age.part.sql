@@ -1,4 +1,5 @@
--- The age in transactions from which a snapshot counts as blocking vacuum: that of counts stored five minutes ago.
+-- A scalar subquery for the age, in transaction ids, from which a snapshot counts as blocking vacuum. It is the age of
+-- an activity row that was written at least five minutes ago, which converts five minutes into transaction ids.
 (
   select age(activity.xmin)
   from workhorse.activity

@@ -1,4 +1,5 @@
--- Counts the latest :max_scanned open dead letters by queue and type.
+-- Counts dead letters by queue and job type, leaving out those that were dismissed, redriven or replaced. Covers only
+-- the latest :max_scanned.
 -- Locks: none.
 -- Indexes: job_outcome_pending_idx, job_pk, job_event_pk.
 select queue, type, count(*) as jobs

@@ -1,6 +1,6 @@
--- Counts live jobs by queue and state. Ready jobs count up to :max_rows in each of 1,000 queues. Running jobs, jobs
--- that are due later, and jobs that wait behind another each share :max_rows among all queues, so a queue can be
--- missing once that bound is reached.
+-- Counts unfinished jobs by queue and state, with limits that bound the cost. Ready jobs are counted up to :max_rows
+-- per queue, for up to 1,000 queues. Running jobs, jobs that are due later, and jobs that wait for other jobs are each
+-- counted up to :max_rows for all queues together, so a queue can be missing once that limit is reached.
 -- Locks: none.
 -- Indexes: job_run_ready_idx, job_run_running_idx, job_run_scheduled_idx, job_run_after_uq.
 with recursive head as (

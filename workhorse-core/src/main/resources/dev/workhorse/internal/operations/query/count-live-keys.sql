@@ -1,5 +1,6 @@
--- Counts held keys by mode. It counts up to :max_rows keys that expire, and as many that do not. From :max_rows keys
--- on, it estimates from a sample of about 2,000 pages, which is repeatable so that the estimate does not jump.
+-- Counts the keys that jobs currently own, by mode (idempotency, dedupe and so on). It counts exactly up to :max_rows
+-- keys with an expiry, and as many without. With :max_rows keys or more, it estimates from a sample of about 2,000
+-- table pages. The sample is repeatable, so that the estimate does not jump between calls.
 -- Locks: none.
 -- Index: job_key_expiry_idx.
 with counted as materialized (

@@ -1,5 +1,5 @@
--- Counts the live jobs whose last attempt failed or was postponed, by type, within the bounds of
--- retrying-runs.part.sql. A job that only lost its node does not count.
+-- Counts the live jobs whose last attempt failed or was postponed, by job type. Scans at most :max_scanned jobs (see
+-- retrying-runs.part.sql). A job whose attempt ended only because its node died is not counted.
 -- Locks: none.
 -- Indexes: job_run_setback_idx, job_event_pk.
 select type, count(*) as jobs

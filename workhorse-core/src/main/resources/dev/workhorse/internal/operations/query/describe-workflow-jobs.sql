@@ -1,5 +1,5 @@
--- Reads what a workflow shows of the given jobs: the state, and the error or the reason for a cancellation, with up to
--- :max_message characters.
+-- Reads the details that the view of a workflow shows for each given job: its queue, type and state, and its error
+-- message or the reason for its cancellation, cut to :max_message characters.
 -- Locks: none.
 -- Indexes: job_pk, job_run_pk, job_outcome_pk, job_event_pk.
 select

@@ -1,7 +1,7 @@
--- The jobs for which an event, a child or a prerequisite came before overdue.at, and that no node has looked at since,
--- as a query of (job_id, due_at). A job may appear more than once.
--- A dependent counts from its own time, and not while one of its last 100 prerequisites is live, unless its deadline
--- has passed.
+-- A subquery (job_id, due_at) for waiting jobs that should have been woken before overdue.at, but that no node has
+-- processed yet. Their event has arrived, or their child or prerequisite has ended. A job may appear more than once.
+-- A dependent job is overdue no earlier than its own run_at. It is left out while one of its last 100 prerequisites is
+-- unfinished, unless its deadline has passed.
 -- Expects overdue (at), with one row.
 select awaiting.id as job_id, pending.emitted_at as due_at
 from (

@@ -1,5 +1,6 @@
--- Work that was due before overdue.at and that no node has made ready, as a query of (queue, type, due_at). It reads up
--- to :max_scanned rows of each kind.
+-- A subquery (queue, type, due_at) for work that was due before overdue.at, but that no node has made ready yet: due
+-- jobs, jobs with an expired lease, undispatched events, and waiting jobs that should have been woken. Reads up to
+-- :max_scanned rows of each kind.
 -- Expects overdue (at), with one row.
 (
   select queue, type, run_at as due_at
@@ -9,7 +10,8 @@
   limit :max_scanned
 )
 union all
--- A live node cannot renew the lease of a run that its handler has locked.
+-- Expired leases count only if the node is dead. A live node may be unable to renew a lease while its own handler has
+-- locked the row.
 (
   select queue, type, lease_until
   from workhorse.job_run

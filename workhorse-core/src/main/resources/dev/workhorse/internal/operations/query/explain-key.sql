@@ -1,5 +1,6 @@
--- Reads the job that holds a key, whether the key is still live, and whether a debounced request like the holder's
--- last one takes the job for pending. That includes one that waits behind another.
+-- Reads the job that owns a key, to explain what the next request with that key would do. live says whether the key has
+-- yet to expire. unstarted says whether a debounced request, with the same options as the last one, would treat the job
+-- as not yet started. That includes a job that waits for an earlier job of its key to end.
 -- Locks: none.
 -- Indexes: job_key_hash_uq, job_run_pk, job_outcome_pk, checkpoint_pk, job_event_pk.
 select

@@ -1,7 +1,10 @@
--- Finds live jobs that, together with those they superseded, failed or were postponed at least :min_setbacks times.
--- Returns the latest error for each schedule, and for each queue and type of the others. It starts from schedules
--- without a success, and from the latest 50 jobs that were superseded after a failure in the last hour. It looks for
--- those among 5,000 superseded jobs, or 200 that had begun. From there it goes back up to ten jobs.
+-- Finds work that keeps failing without ever becoming a dead letter, because each failing job is superseded by a newer
+-- one. Follows each chain from a live job back through up to ten jobs that it superseded, and reports the chains with
+-- at least :min_setbacks failed or postponed attempts in total. Returns one row with the latest error per recurring
+-- job, and otherwise per queue and job type.
+-- The chains start at the last jobs of unsuccessful recurring jobs, and at the successors of the latest 50 jobs that
+-- were superseded after a failure in the last hour. The search for those 50 stops after 5,000 superseded jobs, or after
+-- 200 that had started.
 -- Locks: none.
 -- Indexes: job_outcome_finished_idx, job_pk, job_run_pk, job_newer_idx, job_outcome_pk, job_event_pk; it scans
 -- recurring_job.

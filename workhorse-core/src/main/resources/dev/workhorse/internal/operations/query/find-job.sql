@@ -1,5 +1,5 @@
--- Reads one job, live or finished. max_attempts is taken from the request, then the handler on the newest node, then
--- the default that was stored with the job.
+-- Reads one job, live or finished. max_attempts comes from the first of these that sets it: the request, the handler on
+-- the most recently started node, or the default that was stored with the job.
 -- Locks: none.
 -- Indexes: job_pk, job_run_pk, job_outcome_pk, job_progress_pk, job_event_pk, job_failure_pk; it scans worker, which is
 -- small.

@@ -1,5 +1,5 @@
--- Finds the jobs that hold a key whose hash starts with :digest. It returns at most two, which is enough to tell that a
--- digest is ambiguous.
+-- Finds the jobs that own a key whose hash starts with the hex digits in :digest. Returns at most two jobs, which is
+-- enough to tell that the prefix is ambiguous.
 -- Locks: none.
 -- Index: job_key_hash_uq.
 select id, key_scope, key_preview, key_hash, key_mode, key_expires_at

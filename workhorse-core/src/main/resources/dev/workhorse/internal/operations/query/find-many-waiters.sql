@@ -1,4 +1,6 @@
--- Tells whether there are more than :few held jobs, or more than :few waits, which finished jobs keep.
+-- A cheap pre-check that decides how to search for stuck workflows: returns whether many jobs may be waiting for other
+-- jobs. That is the case if more than :few jobs are blocked by other jobs, or if job_wait has more than :few rows. The
+-- second count is only an upper bound, because finished jobs keep their rows in job_wait.
 -- Locks: none.
 -- Indexes: job_run_after_uq, job_wait_pk.
 select coalesce(

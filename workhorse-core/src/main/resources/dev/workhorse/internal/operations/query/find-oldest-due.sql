@@ -1,6 +1,7 @@
--- Returns, for each queue, since when its oldest work has been due without being ready, as ISO-8601 text. That includes
--- schedules, so that a queue without a worker shows that it needs one.
--- A fixed delay is due when its delay is over. If its last job was purged, only a worker can tell, so next_at counts.
+-- Returns, for each queue, the due time of its oldest work that no node has made ready yet, as ISO-8601 text. Due
+-- recurring jobs are included, so that a queue without any worker shows that it needs one.
+-- A recurring job with a fixed delay is due when that delay is over. If its last job was purged, only a worker can work
+-- out that time, so next_at is used instead.
 -- Locks: none.
 -- Indexes: job_run_scheduled_idx, job_run_running_idx, job_run_pk, event_pending_idx, subscription_pk,
 -- follow_up_noted_idx, link_notice_noted_idx, job_waiter_check_idx, job_waiter_watched_idx, job_link_pk,

@@ -1,4 +1,5 @@
--- Returns a row if any dead letter may be open. It spares a store without one the planning of a larger statement.
+-- A cheap pre-check that returns a row if there may be a dead letter that was not dismissed, redriven or replaced. If
+-- there is none, the caller skips a larger statement that is costly to plan.
 -- Locks: none.
 -- Index: job_outcome_pending_idx.
 select true as found

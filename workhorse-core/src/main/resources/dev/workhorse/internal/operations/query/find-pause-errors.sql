@@ -1,8 +1,10 @@
--- Finds the last error in each paused queue. The jobs that the pause names go first: the one whose handler asked for
--- it, and the probes. Only for a queue where none of them has an error, it looks at the first :max_scanned retrying
--- runs. For the latest :max_pauses of those, it also looks at :max_letters dead letters on either side of the start of
--- the pause, back to an hour before it.
--- Every job that it returns is a dead letter or has a current_error, so a search finds it.
+-- Finds the latest error in each of the given paused queues, to show why the queue may have been paused. It searches in
+-- this order:
+-- - the jobs that the pause refers to: the job whose handler requested the pause, and the circuit breaker's probes;
+-- - if none of those has an error, the first :max_scanned retrying jobs. For the latest :max_pauses such queues, it
+--   also searches the :max_letters dead letters just before the pause began, up to an hour back, and as many just
+--   after.
+-- Every job returned is a dead letter or has a current_error, so an operator can find it by searching for that error.
 -- Locks: none.
 -- Indexes: job_pk, job_run_pk, job_outcome_pk, job_event_pk, job_run_setback_idx, job_outcome_open_idx; it scans
 -- queue_control, which is small.
@@ -85,7 +87,7 @@ found as (
 select
   found.queue, found.job_id, found.dead_letter, entry.at,
   (select job.type from workhorse.job where job.id = found.job_id) as type,
-  -- Nodes of schema version 3 store no class with a postponement.
+  -- Nodes of schema version 3 store a postponement without an exception class.
   coalesce(entry.details ->> 'type', 'postponed') as error_type, workhorse.error_cause(entry.details) as cause,
   entry.details ->> 'message' as error_message
 from found

@@ -1,4 +1,6 @@
--- Returns a row if counts and groups may miss a dead letter. Few letters need no look at their jobs.
+-- Returns a row if the counts and groups of dead letters may be incomplete, because their scan stops at :max_scanned
+-- dead letters. A cheap index check comes first, so that the scan is skipped if there are no more dead letters than
+-- that.
 -- Locks: none.
 -- Indexes: job_outcome_pending_idx, job_pk, job_event_pk.
 select true as found

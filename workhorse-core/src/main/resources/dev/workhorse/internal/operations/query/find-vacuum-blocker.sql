@@ -1,8 +1,9 @@
--- Finds the session, standby, slot or prepared transaction that holds vacuum back the furthest, if it cannot see counts
--- that nodes stored five minutes ago or earlier. Any role may read the transaction ids in these views, but not always
--- their times, so the rows of activity serve as a calendar: a node writes each just after its minute has ended.
--- In other databases only a transaction that has written counts. While one is open, every new snapshot is as old as
--- its id, so the owner of the id comes first.
+-- Finds the session, standby, replication slot or prepared transaction with the oldest snapshot, if that snapshot has
+-- kept vacuum from removing dead rows for about five minutes or longer.
+-- Any role may read the transaction ids in the system views, but not always the start times. So the statement converts
+-- transaction ids to times with the activity table, whose rows are written once a minute.
+-- A session in another database counts only if its transaction has written something. While a writing transaction is
+-- open, every new snapshot looks as old as its id, so among equal ages the writing transaction is reported.
 -- Locks: none.
 -- Index: activity_pk.
 with holder as (

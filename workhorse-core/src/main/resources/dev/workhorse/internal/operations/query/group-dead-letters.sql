@@ -1,6 +1,7 @@
--- Groups the open dead letters that match a filter by job type, exception class and, with :by_cause, root cause. It
--- covers the latest :max_scanned. With :only_causes, it skips those that failed with one of these, as its dependent or
--- parent. Returns a row without a type if there is no group.
+-- Groups the dead letters that match a filter by job type, exception class and, with :by_cause, root cause. Covers the
+-- latest :max_scanned dead letters that were not dismissed, redriven or replaced. With :only_causes, it leaves out
+-- follow-on failures: jobs that failed only because a prerequisite or child among these dead letters failed. If there
+-- is no group, one row with a null type is returned.
 -- Locks: none.
 -- Indexes: job_outcome_pending_idx, job_pk, job_event_pk, job_outcome_pk, job_failure_pk, job_link_unsuccessful_idx.
 with scanned as materialized (
@@ -19,7 +20,7 @@ grouped as (
     dead.type, dead.error_type, case when :by_cause then workhorse.error_cause(stored.error) end as cause,
     count(*) as jobs, max(dead.attempt) as highest_attempt, min(dead.finished_at) as first_at,
     max(dead.finished_at) as latest_at,
-    -- An ordered aggregate would sort all letters.
+    -- Picks the latest id without an ordered aggregate, which would sort all dead letters.
     (array_agg(dead.id))[array_position(array_agg(dead.finished_at), max(dead.finished_at))] as latest_id,
     count(
       case when (select true from workhorse.job_failure limit 1) then coalesce(
@@ -28,7 +29,7 @@ grouped as (
       ) end
     ) as held_by_failure_handler
   from dead
-  -- Each use of a stored error would decompress it again, so an operator makes a plain copy.
+  -- PostgreSQL would decompress the stored error at each use, so the || operator makes an uncompressed copy.
   cross join lateral (
     select case when :by_cause or cast(:error_type as text) is not null then (
       select error || '{}' from workhorse.job_outcome where ctid = dead.row_id

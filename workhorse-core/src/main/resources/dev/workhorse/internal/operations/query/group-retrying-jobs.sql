@@ -1,6 +1,6 @@
--- Groups the live jobs whose last attempt failed or was postponed by job type, exception class and root cause, the
--- largest group first, within the bounds of retrying-runs.part.sql. Each group's failures per minute come from the
--- latest 25 failures of each job.
+-- Groups the live jobs whose last attempt failed or was postponed by job type, exception class and root cause, largest
+-- group first. Scans at most :max_scanned jobs (see retrying-runs.part.sql). Also returns each group's failures per
+-- minute, counted from the latest 25 failures of each job.
 -- Locks: none.
 -- Indexes: job_run_setback_idx, job_event_pk.
 with moment as materialized (
@@ -15,7 +15,7 @@ failing as materialized (
     setback.postponements, setback.postponed_since, setback.error ->> 'type' as error_type,
     workhorse.error_cause(setback.error) as cause
   from scanned
-  -- Each use of a stored error would decompress it again, so an operator makes a plain copy.
+  -- PostgreSQL would decompress the stored error at each use, so the || operator makes an uncompressed copy.
   cross join lateral (
     select event_id, at, attempt, postponements, postponed_since, error || '{}' as error
     from workhorse.last_setback(scanned.job_id)

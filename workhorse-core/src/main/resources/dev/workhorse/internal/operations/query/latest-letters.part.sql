@@ -1,4 +1,5 @@
--- The latest :max_scanned dead letters that may be open, as a query.
+-- A subquery for the ids of the latest :max_scanned dead letters that are neither dismissed nor flagged as taken over
+-- by another job.
 -- Index: job_outcome_pending_idx.
 select job_id
 from workhorse.job_outcome

@@ -1,6 +1,6 @@
 -- Lists a page of the dead letters that match a filter and are not dismissed, latest first. It scans up to :max_scanned
--- rows after the cursor. If it reaches that bound, it also returns the last scanned row, with passes = false unless it
--- matches, as the next cursor.
+-- rows after the cursor. If the scan reaches that limit, the last scanned row is returned too, so that the caller can
+-- continue from there. The column passes says whether a row matches.
 -- Locks: none.
 -- Indexes: job_outcome_open_idx, job_pk, job_event_pk.
 with scanned as materialized (
@@ -27,7 +27,7 @@ judged as (
       and (cast(:type as text) is null or job.type = :type)
       and (cast(:error_type as text) is null or workhorse.error_matches(scanned.error, :error_type)) as passes
   from scanned
-  -- A join would compare all rows with all if the table was empty at its last analyze.
+  -- If job was empty at its last analyze, a plain join would compare every scanned row with every job.
   cross join lateral (select * from workhorse.job where job.id = scanned.job_id limit 1) as job
 )
 select

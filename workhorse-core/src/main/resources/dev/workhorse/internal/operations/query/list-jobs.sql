@@ -1,6 +1,6 @@
--- Lists a page of the jobs that match a filter, latest first. It scans up to :max_scanned rows after the cursor. If it
--- reaches that bound, it also returns the last scanned row, with passes = false unless it matches, as the next cursor.
--- Each "limit 1" keeps the planner from joining whole tables.
+-- Lists a page of the jobs that match a filter, latest first. It scans up to :max_scanned rows after the cursor. If the
+-- scan reaches that limit, the last scanned row is returned too, so that the caller can continue from there. The column
+-- passes says whether a row matches. Each "limit 1" keeps the planner from joining whole tables.
 -- Locks: none.
 -- Indexes: job_pk, job_run_pk, job_outcome_pk.
 with scanned as materialized (

@@ -20,7 +20,7 @@ judged as (
       and (cast(:tag as text) is null or :tag = any (job.tags))
       and scanned.state = :state as passes
   from scanned
-  -- A join would compare all rows with all if the table was empty at its last analyze.
+  -- If job was empty at its last analyze, a plain join would compare every scanned row with every job.
   cross join lateral (select * from workhorse.job where job.id = scanned.job_id limit 1) as job
 )
 select *

@@ -1,7 +1,7 @@
--- Lists a page of the held keys: first those that never expire, then the others by expiry, latest first. It scans up to
--- :max_scanned rows after the cursor. If it reaches that bound, it also returns the last scanned row, with passes =
--- false unless it matches, as the next cursor. Only dedupe keys never expire; the condition on key_mode tells the
--- planner how many there are.
+-- Lists a page of the keys that jobs currently own: first the keys that never expire, then the others by expiry, latest
+-- first. It scans up to :max_scanned rows after the cursor. If the scan reaches that limit, the last scanned row is
+-- returned too, so that the caller can continue from there. The column passes says whether a row matches.
+-- Only dedupe keys never expire. The redundant condition on key_mode helps the planner to estimate their number.
 -- Locks: none.
 -- Index: job_key_expiry_idx.
 with unbounded as (

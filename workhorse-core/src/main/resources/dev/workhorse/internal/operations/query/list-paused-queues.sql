@@ -1,4 +1,5 @@
--- Lists the paused queues. Once the time of an operator or a handler has passed, only the breaker holds a queue.
+-- Lists the paused queues, with who paused each and why. If the pause set by an operator or a handler has ended but the
+-- queue's circuit breaker is still open, the breaker is reported as the source.
 -- Locks: none.
 -- Indexes: none; it scans queue_control, which is small.
 with moment as materialized (

@@ -1,5 +1,5 @@
--- Lists a page of the signals of a job, newest first, each with the step that has read it. It stops after the signal
--- whose payload reaches :max_bytes in total, and does not read the rest.
+-- Lists a page of the signals of a job, newest first, each with the step that has read it. The page ends once the
+-- payloads add up to :max_bytes, and the remaining payloads are not read.
 -- Locks: none.
 -- Indexes: event_job_idx, event_pk, job_wait_pk, job_event_pk.
 with recursive listed as materialized (

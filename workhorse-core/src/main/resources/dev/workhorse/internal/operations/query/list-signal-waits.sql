@@ -1,6 +1,7 @@
--- Lists a page of the jobs that wait for a signal, longest wait first. The waits of cancelled jobs stay open, and do
--- not match. It scans up to :max_scanned rows after the cursor. If it reaches that bound, it also returns the last
--- scanned row, with passes = false unless it matches, as the next cursor.
+-- Lists a page of the jobs that wait for a signal, longest wait first. The job_wait rows of cancelled jobs stay in the
+-- index, so they are scanned but do not match. It scans up to :max_scanned rows after the cursor. If the scan reaches
+-- that limit, the last scanned row is returned too, so that the caller can continue from there. The column passes says
+-- whether a row matches.
 -- Locks: none.
 -- Indexes: job_wait_signal_idx, job_run_pk, job_pk.
 select

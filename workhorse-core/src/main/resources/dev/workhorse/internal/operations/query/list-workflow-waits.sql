@@ -1,9 +1,11 @@
--- Lists which jobs wait for which, for the list of workflows. A waiter is a held dependent or callback, a parent that
--- waits for children, or a dead letter that a retry of the awaited job would revive. It comes with the job that it
--- watches, its first :max_awaited jobs that have not been seen to end, and the dead letters and retrying jobs
--- of troubled-waits.part.sql.
--- Each scan stops at :max_scanned rows. A row without a waiter says whether that may have left a wait out, or whether
--- there were :max_rows rows.
+-- Lists which jobs wait for which other jobs, for the list of workflows. The waiting job (waiter_id) is a blocked
+-- dependent or group callback, a parent that waits for children, or a dead letter that would be retried together with
+-- the awaited job.
+-- Not every awaited job is listed. Each waiting job comes with the job that it currently watches, the first
+-- :max_awaited jobs that are not known to have ended, and the dead letters and retrying jobs that
+-- troubled-waits.part.sql finds.
+-- Each scan stops at :max_scanned rows, and the result at :max_rows. One extra row with a null waiter_id says, in the
+-- column capped, whether any of these limits was reached.
 -- Locks: none.
 -- Indexes: job_run_after_uq, job_run_scheduled_idx, job_run_setback_idx, job_outcome_pending_idx, job_waiter_pk,
 -- job_link_pk, job_link_job_idx, job_wait_pk, job_pk, job_newer_idx, job_run_pk, job_outcome_pk.
@@ -14,7 +16,7 @@ with held as materialized (
   order by after_id
   limit :max_scanned
 ),
--- Waits without a timeout come first.
+-- The descending order puts suspended jobs without a timeout first, because their run_at is furthest in the future.
 not_due as materialized (
   select job_id, fence, state
   from workhorse.job_run
@@ -22,7 +24,8 @@ not_due as materialized (
   order by run_at desc
   limit :max_scanned
 ),
--- Scheduled jobs share that index. If they fill the scan, look for parents among the waits, which finished jobs keep.
+-- Scheduled jobs are in the same index, and may use up that scan. In that case, also look for waiting parents in
+-- job_wait, although it has the rows of finished jobs too.
 recent_wait as materialized (
   select job_id
   from workhorse.job_wait
@@ -59,7 +62,7 @@ wait as (
     union all
     select waiter.watched_id where waiter.watched_id is not null and not waiter.blocked
     union all
-    -- Its prerequisites may all have ended since its last check.
+    -- Always list the dependent itself, because all its prerequisites may have ended since its last check.
     select held.job_id
   ) as awaited
   where held.after_id = held.job_id and held.schedule is null

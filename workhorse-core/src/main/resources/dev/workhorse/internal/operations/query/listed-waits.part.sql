@@ -1,5 +1,7 @@
--- Adds the state of the awaited job to each wait, as a query. The state is null for a job that has ended and needs no
--- attention. Expects listed (waiter_id, job_id).
+-- A query that adds the state of the awaited job to each pair of a waiting job and an awaited job. The state is null if
+-- the awaited job has ended and needs no attention. may_be_held says whether find-holds.sql may know a reason why the
+-- awaited job is not running.
+-- Expects listed (waiter_id, job_id).
 -- Indexes: job_run_pk, job_outcome_pk.
 select
   listed.waiter_id, listed.job_id, false as capped, (select workhorse.clock()) as at,

@@ -1,4 +1,4 @@
--- Reads the name of the node that is running a job, and the log that its handler keeps.
+-- Reads the name of the node that is running a job, and the stored log lines of the latest attempt that has logged any.
 -- Returns no row for an unknown job.
 -- Locks: none.
 -- Indexes: job_pk, job_run_pk, worker_pk, job_progress_pk.

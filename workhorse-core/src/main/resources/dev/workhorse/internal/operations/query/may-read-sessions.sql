@@ -1,5 +1,6 @@
--- Says whether this role may read all that find-vacuum-blocker.sql and find-signs.sql need. Everybody may by default.
--- Trying it would abort the caller's transaction.
+-- Returns whether the current role may read the system views that find-vacuum-blocker.sql and find-signs.sql use. By
+-- default, every role may. The privileges are checked beforehand, because a denied read would abort the caller's
+-- transaction.
 -- Locks: none.
 select
   has_table_privilege('pg_catalog.pg_stat_activity', 'SELECT')

@@ -1,5 +1,6 @@
--- The payload of job as JSON text if it is short, and otherwise up to 20 short members of an object. Members keep their
--- paths, so that the endpoint can mask them.
+-- A select-list column with a short form of job.payload, for lists. A payload of up to 1,024 bytes is returned whole.
+-- Of a larger JSON object, up to 20 short members are returned. The members keep their JSON paths, so that the endpoint
+-- can still mask sensitive values.
 case
   when octet_length(cast(job.payload as text)) <= 1024 then cast(job.payload as text)
   when jsonb_typeof(job.payload) = 'object' then (

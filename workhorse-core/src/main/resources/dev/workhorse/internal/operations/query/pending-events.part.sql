@@ -1,4 +1,5 @@
--- The first :max_scanned events that were emitted before overdue.at and are not dispatched, as a query.
+-- A subquery for the first :max_scanned events that were emitted before overdue.at and have not been dispatched to
+-- their subscribers yet.
 -- Expects overdue (at), with one row.
 select name, payload, emitted_at, dispatched_to
 from workhorse.event

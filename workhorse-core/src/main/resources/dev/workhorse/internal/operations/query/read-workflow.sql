@@ -1,6 +1,7 @@
--- Reads up to :max_walked jobs and edges of the workflow of a job, and returns the nearest :max_rows. Jobs with the
--- same type, state and neighbors, such as most members of a group, come as one row for the oldest of them. The state
--- can also be "retrying" or "removed". Returns no row for an unknown job.
+-- Reads the graph of the workflow around the job :workflow_id, for display. Walks up to :max_walked jobs and edges, and
+-- returns the :max_rows that are nearest to that job. Jobs with the same type, state and neighbors, such as most
+-- members of a group, are collapsed into one row with the id of the oldest. Besides the stored states, the state can be
+-- "retrying" or "removed". Returns no row for an unknown job.
 -- Locks: none.
 -- Indexes: job_pk, job_child_uq, job_newer_idx, job_link_pk, job_link_job_idx, job_run_pk, job_outcome_pk.
 with recursive
@@ -9,7 +10,7 @@ numbered as materialized (
   select id, to_id, kind, cardinality(twins) as jobs, row_number() over () as row_no from walked
 ),
 placed as (
-  -- A sum of hashes identifies the neighbors without sorting them.
+  -- Jobs with the same neighbors have the same sum of hashes, which saves sorting the neighbors.
   select side.id, min(walked.row_no) as row_no, sum(side.neighbor) as neighbors,
     coalesce(max(walked.jobs), 1) as jobs
   from numbered as walked
@@ -41,7 +42,7 @@ alike as materialized (
   ) as outcome on true
   group by placed.neighbors, job.type, job.queue, 5
 ),
--- A subquery hides the size of the array, which keeps the lookups below hashed.
+-- The subquery hides the array's size from the planner, so that it uses a hash table for the "in" tests below.
 kept as materialized (
   select unnest((select array_agg(id) from alike)) as id
 )

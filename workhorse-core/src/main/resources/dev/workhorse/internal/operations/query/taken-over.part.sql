@@ -1,12 +1,14 @@
--- The ids of the jobs in letter (id, parent_id, redrive_of, newer_id) that have a successor. A job that was not taken
--- over itself, and is not a redrive, has the successor of its parent. So that slow function is called once for such
--- siblings, and not at all if they have no parent. The "offset 0" keeps the planner from calling it before grouping.
+-- A subquery for the ids of the dead letters whose work a redrive or a newer job has taken over. Expects letter (id,
+-- parent_id, redrive_of, newer_id).
+-- The function successor decides this, but it is slow. A job that was not taken over directly, and is not a redrive,
+-- has the same successor as its parent. So such jobs are grouped by parent, and the function is called once per parent,
+-- and not at all for jobs without a parent. "offset 0" keeps the planner from calling it before the grouping.
 select unnest(alike.ids)
 from (
   select
     case
       when coalesce(letter.newer_id, letter.redrive_of) is not null then letter.id
-      -- Most histories have only failed attempts, which one pass over the index shows.
+      -- Most dead letters have only failed attempts in their history, which a single index scan shows for all of them.
       when letter.id not in (
         select job_id
         from workhorse.job_event

@@ -1,12 +1,13 @@
--- The waits of awaiting-jobs.part.sql for many dead letters and retrying jobs, as a query (job_id, waiter_id). It asks
--- that part only about jobs that a live or failed job is tied to, and only once for siblings whose one tie leads to the
--- same waiter. Of such dead letters it returns the oldest, which tells as much as all. Expects letter (job_id) and
--- retrying (job_id).
+-- A subquery (job_id, waiter_id) for the jobs that wait for dead letters and retrying jobs, or have failed because of
+-- them. Expects letter (job_id) and retrying (job_id).
+-- It applies awaiting-jobs.part.sql to many jobs, and saves lookups in two ways. It skips jobs that have no live or
+-- failed parent or dependent. And it treats jobs whose only relation is to the same waiting job as one set, with one
+-- lookup. For a set of dead letters it returns only the oldest, which is enough to show that the waiting job is stuck.
 -- Indexes: job_pk, job_link_job_idx, job_newer_idx, job_run_pk, job_outcome_pk, and those of awaiting-jobs.part.sql.
 with given (ids, failed) as materialized (
   values (array(select job_id from letter), true), (array(select job_id from retrying), false)
 ),
--- One pass over each index. A row without a waiter is a job that has taken over from another.
+-- One scan of each index. A row with a null waiter_id is a job that has taken over from another job.
 link as materialized (
   select found.*, given.failed
   from given
@@ -41,7 +42,7 @@ tie as materialized (
   ) as tied
   where job.has_more_links or job.parent_id is not null
 ),
--- The arrays hide the number of rows, which keeps the lookups below hashed.
+-- The arrays hide the number of rows from the planner, so that it uses hash tables for the "in" tests below.
 open_waiter as materialized (
   select unnest(array(
     select waiter_id
@@ -61,7 +62,8 @@ siblings as (
     select
       job_id, failed,
       case
-        -- A dead letter that waited itself joins two workflows. A parent may wait for only some of its children.
+        -- Two cases are not grouped: a dead letter that is itself a waiting job connects two workflows, and a parent
+        -- may wait for only some of its retrying children.
         when count(*) = 1
           and case when failed then job_id not in (select id from open_waiter) else not bool_or(is_parent) end
         then (array_agg(waiter_id))[1]

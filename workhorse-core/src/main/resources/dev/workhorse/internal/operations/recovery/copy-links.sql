@@ -1,4 +1,5 @@
--- Gives redrives the prerequisites of their dead letters, with what the checks have found out about them.
+-- Copies the prerequisites of redriven dead letters (:ids) to the new jobs that redrive them (:new_ids), together with
+-- the progress and results of the dependency checks so far.
 -- Locks: the caller has locked the dead letters.
 -- Indexes: job_waiter_pk, job_link_pk.
 with redrive as materialized (

@@ -1,5 +1,5 @@
 -- Marks dead letters as dismissed, and records the actor and the reason.
--- Locks: their outcomes. The caller has locked the jobs.
+-- Locks: their job_outcome rows. The caller has locked the jobs.
 -- Indexes: job_outcome_pk, job_pk.
 with dismissed as (
   update workhorse.job_outcome

@@ -1,11 +1,12 @@
--- Lists the given dead letters and those that are retried together with them:
+-- Lists the jobs that an operator's retry of the given dead letters covers. Besides those dead letters, these are:
 -- - the ancestors that failed because of them and can continue;
--- - the failed descendants that any of these needs;
--- - the dependents that failed because of any of these, at any depth, unless another job has taken over their work
---   or their failure handler is in the way.
--- It leaves out dismissed jobs, except :named_id and the descendants that it needs. That is the dismissed job which an
--- operator has named, or else the nil UUID.
--- Each job is visited once, however many of its relatives are given. "(... in ...) is true" keeps a lookup hashed.
+-- - the failed descendants without which any of these jobs cannot continue;
+-- - the dependents that failed because of any of these jobs, at any depth, unless another job has taken over their work
+--   or their failure handler prevents a retry.
+-- Dismissed jobs are left out, except the job :named_id and the descendants that it needs. :named_id is the dismissed
+-- job that an operator has explicitly asked to retry, or else the nil UUID.
+-- Each job is visited once, however many of its relatives are given. Writing "(... in ...) is true" makes the planner
+-- use a hash table for that test.
 -- Locks: none.
 -- Indexes: job_pk, job_child_uq, job_outcome_pk, job_link_job_idx.
 with recursive line as (
@@ -17,11 +18,11 @@ with recursive line as (
   from line
   cross join lateral (select id, parent_id from workhorse.job where job.id = line.parent_id limit 1) as parent
 ),
--- The jobs whose parents need them and can continue.
+-- The failed children without which their parent cannot continue, if that parent can be retried.
 needed as materialized (
   select child.id
   from (select parent_id, array_agg(id) as ids from line where parent_id is not null group by parent_id) as siblings
-  -- The error names every failed child, so it is read once for all of them.
+  -- The parent's error can be large, since it names every failed child. So it is read once for all children.
   cross join lateral (
     select error - 'fatalChildren' as error
     from workhorse.job_outcome

@@ -1,5 +1,6 @@
--- Reads what decides the retry of each given job: whether it is a dead letter, is dismissed, or was already retried by
--- this request, and the job that has taken over or any other obstacle. Returns one row for each, in their order.
+-- Reads the facts that decide whether each given job can be retried: whether it is a dead letter, whether it was
+-- dismissed, whether this same request has already retried it, which job has taken over its work, and any other failed
+-- precondition (obstacle). Returns one row per job, in the given order.
 -- Locks: none.
 -- Indexes: job_outcome_pk, job_event_pk, job_pk.
 select

@@ -1,7 +1,9 @@
--- Finds the jobs that must wait for their prerequisites after a recovery: those that were never released, and those
--- with a prerequisite that is live again. It looks at the recovered jobs, and at their waiters that have not begun.
--- A waiter stays released if a later one of its concurrency key cannot be held with it, since that one would overtake.
--- Locks: these jobs, then their runs. It skips locked ones, which are being promoted, claimed or cancelled.
+-- After dead letters were retried or redriven, finds the dependent jobs that must be blocked again until their
+-- prerequisites end. The candidates are the recovered jobs themselves, and their dependents that have not started. A
+-- candidate must be blocked if it was never released, or if one of its prerequisites is live again.
+-- A dependent is not blocked if a later job with its concurrency key cannot be blocked too, because that later job
+-- would then overtake it.
+-- Locks: these jobs, then their job_run rows. It skips locked ones, which are being promoted, claimed or cancelled.
 -- Indexes: job_waiter_pk, job_link_job_idx, job_link_unsuccessful_idx, job_pk, job_run_pk, job_outcome_pk.
 with candidate as materialized (
   select given.id

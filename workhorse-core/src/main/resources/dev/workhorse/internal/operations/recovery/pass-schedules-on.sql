@@ -1,4 +1,5 @@
--- Makes redrives the last jobs of the recurring jobs whose last jobs their dead letters were. Returns their names.
+-- Updates recurring jobs after a redrive. Where a redriven dead letter (:ids) was the last job of a recurring job, the
+-- new job (:new_ids) becomes the last job. Returns the names of the updated recurring jobs.
 -- Locks: the first statement waits for these recurring jobs, in name order. The caller has locked the dead letters.
 -- Indexes: job_pk, recurring_job_pk.
 select count(*)

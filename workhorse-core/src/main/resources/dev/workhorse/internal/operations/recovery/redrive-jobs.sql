@@ -1,8 +1,9 @@
--- Runs dead letters again as new jobs without a deadline, and links each pair. A new job keeps a due time that lies
--- ahead. Returns one row for each given job, in their order.
--- Creates nothing if the request has already done so, or if another job has taken over the key or the work of a failed
--- ancestor. With :in_bulk it also skips a dead letter that was redriven or dismissed. For a superseded job it only
--- returns the one that has taken over.
+-- Redrives dead letters: creates a new job with the same content for each, without the deadline, and records which job
+-- redrives which. The new job keeps the original due time if that is in the future. Returns one row per given job, in
+-- the given order.
+-- No job is created if the same request has already redriven the dead letter, or if another job has taken over its key
+-- or the work of a failed ancestor. With :in_bulk, dead letters that were already redriven or dismissed are skipped
+-- too. For a superseded job, the statement only returns its successor.
 -- Locks: the caller has locked the jobs and their ancestors. Waits for an open transaction with the same request.
 -- Indexes: job_pk, job_outcome_pk, job_redrive_request_uq, job_event_pk, job_failure_pk.
 with moment as materialized (
@@ -53,7 +54,7 @@ accepted as (
 new_run as (
   select
     accepted.*,
-    -- With a fence a debounced job no longer counts as pending, so the next request of its key supersedes it.
+    -- With a fence above 0, a debounced job counts as started, so the next request with its key supersedes it.
     (select case when key_mode like '%debounce%' then 1 else 0 end from workhorse.job where id = accepted.redrive_of)
       as fence
   from accepted
@@ -65,7 +66,7 @@ handled as (
   select accepted.redrive_of as id from accepted
 ),
 \ir touch-jobs.part.sql,
--- A redriven failure job takes over from the old one.
+-- If the dead letter ran a failure handler, job_failure must now point to the new job.
 failure as (
   update workhorse.job_failure
   set failure_job_id = accepted.id
@@ -82,6 +83,6 @@ select
   letter.id, coalesce(created.id, letter.held_id) as job_id, created.queue, created.occurrence is not null as recurs,
   coalesce(letter.held_for, letter.id) as redrive_of, letter.wanted, letter.successor_id, letter.obstacle
 from letter
--- A full join is never a nested loop.
+-- PostgreSQL never runs a full join as a nested loop, which would be slow for many rows.
 full join accepted as created on created.id = letter.new_id
 order by letter.ord

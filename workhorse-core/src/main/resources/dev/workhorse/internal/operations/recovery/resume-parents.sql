@@ -1,10 +1,11 @@
--- Lets the live parents of retried children wait for them again, with a full timeout. A parent that is waiting to retry
--- because a child failed becomes due now.
--- Locks: the parents' runs, then their waits. It skips running and locked parents, whose next attempt finds the child
--- anyway. The caller has locked the ancestors' jobs.
+-- After child jobs were retried, lets their live parents wait for them again with a full timeout, by deleting the old
+-- waits. A parent that is scheduled for a retry because a child failed becomes due now.
+-- Locks: the parents' job_run rows, then their waits. It skips running and locked parents, whose next attempt finds the
+-- child anyway. The caller has locked the ancestors' jobs.
 -- Indexes: job_pk, job_run_pk, job_wait_pk, job_event_pk.
 with recursive handled (id) as (
-  -- Cancelling one of these ancestors is to reach the children.
+  -- Cancelling one of these ancestors must also cancel the retried children, so a cancellation with an older snapshot
+  -- has to fail (see touch-jobs.part.sql).
   select (select parent_id from workhorse.job where job.id = given.id and cancel_with_parent)
   from unnest(cast(:ids as uuid[])) as given (id)
   union

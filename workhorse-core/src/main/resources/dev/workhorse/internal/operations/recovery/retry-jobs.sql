@@ -1,5 +1,5 @@
--- Makes dead letters live again under their own ids, with no attempts used, and sets aside a deadline that has passed.
--- A job keeps a due time that lies ahead. Returns the queue of each.
+-- Retries dead letters: makes them live again under the same ids, with their attempt count reset to 0. A deadline that
+-- has passed is removed, and a due time in the future is kept. Returns the queue of each job.
 -- Locks: the caller has locked the jobs and their ancestors.
 -- Indexes: job_outcome_pk, job_pk, job_wait_pk.
 with moment as materialized (
@@ -15,15 +15,17 @@ dead as (
 ),
 revived as (
   update workhorse.job
-  -- The last fence was deleted with the run. Fences are times in microseconds and run ahead of the clock by at most
-  -- one per claim or recovery, so the margin puts this one above them all, even if the clock stands still.
+  -- The new fence must exceed all earlier fences of the job, but those were deleted with its job_run row. A fence is a
+  -- time in microseconds, plus at most one for each claim or recovery. So a margin of 100,000 is enough, even if the
+  -- clock stands still.
   set retry_fence = 100000 + greatest(
         job.retry_fence, cast(extract(epoch from greatest(moment.at, dead.finished_at)) * 1000000 as bigint)
       ),
       key_mode = workhorse.recovered_key_mode(job.key_mode),
-      -- A dedupe key expires only by a release, which a retry undoes.
+      -- A dedupe key has an expiry only if an operator released it, and a retry undoes that release.
       key_expires_at = case when job.key_mode not in ('dedupe', 'released-dedupe') then job.key_expires_at end,
-      -- Repeats of an idempotency key are still compared with the deadline of the request.
+      -- Keep the old deadline as passedDeadline, because repeated requests with an idempotency key are compared with
+      -- it.
       options = case
         when cast(job.options ->> 'deadline' as timestamptz) <= moment.at
         then job.options - 'deadline' || jsonb_build_object('passedDeadline', job.options -> 'deadline')
@@ -40,7 +42,7 @@ revived as (
       when job.concurrency_key is not null or workhorse.first_due_at(job) > moment.at then workhorse.first_due_at(job)
     end as due_at
 ),
--- The entry keeps the start of the last attempt, which only the outcome had.
+-- The history entry saves the start time of the last attempt, which was stored only in the deleted outcome.
 event as (
   insert into workhorse.job_event (job_id, at, kind, details)
   select
@@ -49,7 +51,7 @@ event as (
   from revived
   cross join moment
 ),
--- Each job reads the clock when its run is inserted, so the jobs join their queues in the given order.
+-- Each job reads the clock when its job_run row is inserted, so the jobs join their queues in the given order.
 new_run as (
   select
     revived.id, revived.queue, revived.type, revived.priority, revived.concurrency_key, revived.place_id,
@@ -57,7 +59,7 @@ new_run as (
   from (
     select revived.*
     from unnest(cast(:ids as uuid[])) with ordinality as given (id, ord)
-    -- A full join is never a nested loop.
+    -- PostgreSQL never runs a full join as a nested loop, which would be slow for many rows.
     full join revived using (id)
     order by given.ord
     offset 0

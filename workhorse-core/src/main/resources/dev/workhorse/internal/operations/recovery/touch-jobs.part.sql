@@ -1,5 +1,6 @@
--- Writes the rows of jobs that a recovery concerns, without changing them. A transaction under REPEATABLE READ that
--- cannot see the recovery then fails to lock these jobs, instead of acting on what it sees.
+-- Updates the rows of the jobs that a retry, redrive or dismissal affects, without changing any value. A concurrent
+-- REPEATABLE READ transaction that cannot see the action then gets a serialization failure when it locks these jobs,
+-- instead of acting on outdated data.
 -- Expects handled (id), whose jobs the transaction has locked.
 touched as (
   update workhorse.job

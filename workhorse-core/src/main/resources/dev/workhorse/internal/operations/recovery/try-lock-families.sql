@@ -1,6 +1,7 @@
--- Locks jobs and their ancestors for a recovery, up to the first one that another transaction has locked. Returns that
--- job, or no row if it has locked them all. Until the transaction ends, no request can take their keys, and nobody
--- else can recover a job of these families. A redriven child counts as a member of the family that it works for.
+-- Tries to lock the given jobs and their ancestors for a retry or redrive. Stops at the first job that another
+-- transaction has locked, and returns its id, or no row if all are locked now. Until the transaction ends, no request
+-- can take these jobs' keys, and nobody else can recover a job with the same ancestors. For a redrive, the original
+-- dead letter and its ancestors are locked too.
 -- Locks: the jobs; never waits.
 -- Index: job_pk.
 with recursive family as (

@@ -1,10 +1,11 @@
--- Lists the stored moments at which a job began to do something else, oldest first: its acceptance, the latest
--- :max_rows of its events and suspensions, and last its outcome or its present state.
---   started_at  when the claim that ended here began
---   due_at      when the wait that begins here ends, or null if that is not stored
---   open        whether that wait has no end yet
--- A fence is the time of its claim in microseconds (claim.part.sql), so suspensions need no further write.
--- The end of a wait for other jobs takes a lookup for each, so it is read for at most :max_related of each kind.
+-- Lists the state changes of a job, oldest first, so that the caller can show where the job's time went. The rows are
+-- the job's acceptance, its latest :max_rows history entries and suspensions, and finally its outcome or current state.
+-- - started_at: when the attempt that ends at this row was claimed;
+-- - due_at: when the wait that begins at this row ends, or null if that is not stored;
+-- - open: whether that wait has no end yet.
+-- A suspension stores no start time, but its fence is the time of the claim in microseconds (see claim.part.sql).
+-- Finding the end of a wait for children or prerequisites takes one lookup per job, so it is done for at most
+-- :max_related of each.
 -- Locks: none.
 -- Indexes: job_pk, job_run_pk, job_outcome_pk, job_event_pk, job_wait_pk, job_link_pk, event_pk.
 with suspension as materialized (
@@ -87,7 +88,7 @@ moment as (
     case when job.options -> 'erased' is null then 'accepted' else 'accepted-and-erased' end as kind,
     job.created_at as at, cast(null as smallint) as attempt, cast(null as text) as name,
     cast(null as timestamptz) as started_at, cast(null as bigint) as fence,
-    -- The end of its prerequisites can have moved a job's due_at.
+    -- A dependent's due_at may have been moved to the end of its prerequisites, so also compute it without that column.
     least(
       workhorse.first_due_at(job),
       case when prerequisite.jobs > 0 then workhorse.first_due_at(jsonb_populate_record(job, '{"due_at": null}')) end

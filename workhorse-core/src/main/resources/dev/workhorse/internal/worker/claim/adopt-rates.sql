@@ -1,5 +1,6 @@
--- Moves what nodes of schema version 1 have used of a queue's rates into start_log, as starts at the current time. The
--- upgrade cannot do it, because only nodes know the rates.
+-- Converts the rate limit state that nodes of schema version 1 left for a queue. Deletes the queue's token buckets from
+-- start_rate, and logs the used tokens in start_log as job starts at the current time. The schema upgrade cannot do
+-- this, because only the nodes know the configured rates.
 -- Locks: the rows of start_rate that it moves.
 -- Index: start_rate_pk.
 with moved as (

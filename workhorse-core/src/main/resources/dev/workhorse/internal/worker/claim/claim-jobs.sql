@@ -1,10 +1,11 @@
--- Claims ready jobs of a queue without limits: by priority, then due time, then id. Claims nothing while the queue is
--- paused. Begins at the given cursors. Returns at least one row. The caller sorts the jobs.
--- left_since is the earliest due time of the jobs that a pause or a lingering handler has kept from this claim, so that
--- no cursor passes them.
--- For a lone job, most of the cost is setting up each plan node and column, even those that never run. So one scan
--- serves both kinds of jobs, and rare work is left to functions.
--- Locks: up to :max_jobs runs with a concurrency key and as many without; skips locked ones.
+-- Claims ready jobs of a queue that has no limits, by priority, then due time, then id. Claims nothing while the queue
+-- is paused. The scan begins at the given cursors, to skip dead index entries (see next-in-line.part.sql). Returns one
+-- row per job, unsorted, or a single row without a job.
+-- left_since is the earliest due time of the jobs that were skipped because of a pause or a lingering handler. The
+-- caller must not move a cursor past that time.
+-- When only one job is claimed, most of the cost is initializing plan nodes and columns, even unused ones. So jobs with
+-- and without a concurrency key share one scan node, and rare work is left to stored functions.
+-- Locks: up to :max_jobs job_run rows with a concurrency key and as many without; skips locked ones.
 -- Indexes: job_run_ready_idx, job_run_pk, queue_control_pk, job_pk.
 with
 \ir queue-state.part.sql,

@@ -1,15 +1,18 @@
--- Claims the job that probes a queue whose breaker is open, within the queue's limits. Bad jobs tend to be alike and to
--- lie together, so the probes of an opening take turns:
+-- Claims one trial job (a "probe") from a queue whose circuit breaker is open, within the queue's limits. Failing jobs
+-- tend to be similar and to be adjacent in the queue, so the strategy varies with the probe's number (column turn):
 --
 --   0, the first   the next job in line
 --   1, 3, 5, ...   the newest job
---   2, 4, 6, ...   the job whose type, priority and key the fewest earlier probes have had; among equals, one of the
---                  rarest kind, and of another age each time, which steps of the golden ratio spread evenly
+--   2, 4, 6, ...   the job whose type, priority and key the fewest earlier probes have had. Among equals, it takes a
+--                  job of the rarest kind, and varies the job's age in steps of the golden ratio, which spread evenly.
 --
--- After the first turn, a job that has failed goes after its equals, and one that has probed goes after all others.
--- Returns where the walk over the keys stopped, or null if it has seen all, with the job if there is one.
--- Locks: the caller has locked the queue's row in queue_control. The queue's advisory lock if the whole queue has a
--- limit, and waits for it; then the run and its key's advisory lock, and skips those that are locked.
+-- From the second probe on, jobs that have failed before rank below otherwise equal jobs, and jobs that have already
+-- been probes rank last.
+-- Returns one row: the claimed job, if any, and the position at which the scan of concurrency keys stopped, or null if
+-- the scan saw all keys.
+-- Locks: the caller has locked the queue's row in queue_control. If the whole queue has a limit, the statement waits
+-- for the queue's advisory lock. Then it locks the job_run row and its key's advisory lock, and skips those that are
+-- locked.
 -- Indexes: job_run_ready_idx, job_run_turn_idx, job_run_order_idx, job_run_running_idx, job_run_holder_idx, job_run_pk,
 -- queue_control_pk, start_log_pk, job_pk.
 with recursive queue_state as materialized (
@@ -80,7 +83,7 @@ chosen as materialized (
   ) end
   limit 1
 ),
--- A claim that began before the pause may have taken the key's capacity, so it is counted again under the key's lock.
+-- A claim that began before the pause may have used up the key's limit, so count again under the key's lock.
 picked as materialized (
   select chosen.row_id, chosen.job_id, nullif(cast(:ordered as boolean), false) as ordered
   from chosen

@@ -1,14 +1,15 @@
--- Claims ready jobs of a queue that has limits, no more than may run and start.
--- With limits per concurrency key, the keys of one priority take turns, beginning where the last claim stopped; then
--- the next priority follows. The turns visit the open keys if there is a :search, and otherwise all. They stop when
--- they have found enough jobs or skipped many full keys. Other jobs are read in their order, from the given cursors.
--- If there are more jobs than capacity, those with and without a key have the same chance.
--- Returns the jobs, the queue's capacity and where the next claim can go on, in at least one row, or no row if the
--- queue is paused. busy means that a key was locked, or that the turns found jobs which this statement's snapshot
--- cannot see. left_since is the earliest due time of the jobs that a lingering handler holds back. The caller sorts
--- the jobs.
+-- Claims ready jobs of a queue that has concurrency or rate limits, as many as those limits allow.
+-- With limits per concurrency key (:in_turns), the keys of each priority are visited round robin, beginning where the
+-- last claim stopped. If :search is set, only the eligible keys that search_keys finds are visited. The visit stops
+-- when it has found enough jobs, or has skipped :max_skipped_keys keys at their limit. All other jobs are read in queue
+-- order, from the given cursors. If more jobs are found than may start, jobs with and without a key have the same
+-- chance.
+-- Returns no row if the queue is paused. Otherwise it returns at least one row, with the unsorted jobs, the queue's
+-- capacity and the round-robin cursor for the next claim. busy means that a key was locked, or that the visit found
+-- jobs which this statement's snapshot cannot see. left_since is the earliest due time of the jobs that must wait for a
+-- lingering handler.
 -- Locks: the queue's advisory lock if the whole queue has a limit, and waits for it; then the keys' advisory locks and
--- the runs, and skips those that are locked.
+-- the job_run rows, and skips those that are locked.
 -- Indexes: job_run_ready_idx, job_run_turn_idx, job_run_running_idx, job_run_holder_idx, job_run_order_idx, job_run_pk,
 -- queue_control_pk, start_log_pk, start_log_kept_idx, job_pk.
 with queue_state as materialized (
@@ -25,7 +26,7 @@ with queue_state as materialized (
   ) as open
   left join lateral (
     select *
-    -- The clock may have been set back since the last count.
+    -- Use the earlier of the two times, because the database's clock may have been set back since the last count.
     from workhorse.lock_queue(open.queue, :running, :starts, :period_ms, least(
       cast(:running_since as timestamptz),
       workhorse.clock() - cast(:counted_ms_ago as bigint) * interval '1 millisecond'

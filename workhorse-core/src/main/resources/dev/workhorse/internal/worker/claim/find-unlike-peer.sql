@@ -1,5 +1,7 @@
--- Tells whether another live node works on a queue and could start a job that this node would not: it handles another
--- type, or has other limits or another linger. Before this node's first heartbeat, any other node counts.
+-- Returns whether another live node serves a queue with a different configuration, and so could start a job that this
+-- node would not. That is the case if the other node handles a job type that this node does not, or has other queue
+-- limits or other batch linger settings. Before this node's first heartbeat, any other node of the queue counts as
+-- different.
 -- Locks: none.
 -- Index: worker_pk; it scans worker, which has a row for each node.
 select exists (

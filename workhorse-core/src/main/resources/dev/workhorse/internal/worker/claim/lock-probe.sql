@@ -1,4 +1,5 @@
--- Locks the breaker of a queue if a job may probe now, and returns a row with its failed jobs if it did.
+-- Locks the circuit breaker of a queue if its next trial job (probe) is due. If it got the lock, it returns one row
+-- with the ids of the jobs that have failed so far: those that opened the breaker, and earlier probes.
 -- Locks: the queue's row in queue_control; skips it if it is locked.
 -- Indexes: queue_control_pk, job_run_pk.
 with moment as materialized (

@@ -1,6 +1,6 @@
--- Selects and locks the first ready jobs of one kind, with or without a concurrency key. Reads stretches of the order
--- of claims, each from a cursor up to the priority of the next one, to skip the index entries of earlier claims that
--- await vacuum.
+-- A subquery that selects and locks the first ready jobs of a queue, either those with a concurrency key or those
+-- without. Earlier claims leave dead index entries until vacuum runs. To skip those, it reads the index in ranges
+-- ("stretches"), each from one of the given cursors up to the priority of the next cursor.
 -- Expects queue_state (capacity, held_back) and kind (keyless) to the left of a lateral join.
 select ready.*
 from (
@@ -14,7 +14,8 @@ cross join lateral (
     and
       \ir within-stretch.part.sql
   order by -job_run.priority, job_run.run_at, job_run.job_id
-  -- With limits that it cannot know, the planner expects few rows, and finds them again without reading job_run.
+  -- The planner cannot know the value of this limit, so it expects few rows, and the update finds them again without
+  -- scanning job_run.
   limit queue_state.capacity
   for no key update skip locked
 ) as ready

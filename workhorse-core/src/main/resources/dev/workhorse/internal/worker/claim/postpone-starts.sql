@@ -1,5 +1,5 @@
--- Moves the latest starts of a queue and of some of its keys to the current time, because their handlers began later
--- than they were claimed.
+-- Corrects the rate limit log when handlers began later than their jobs were claimed. Moves the starts logged since
+-- :since, for a queue and the given concurrency keys, to the current time.
 -- Locks: the advisory locks of the queue, then of the keys.
 -- Index: start_log_pk.
 select workhorse.postpone_starts(:queue, :keys, cast(:since as timestamptz))

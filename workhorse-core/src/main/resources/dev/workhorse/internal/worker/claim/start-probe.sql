@@ -1,5 +1,6 @@
--- Stores that a job probes its queue, and plans the next probe as if this one had failed. So a node that dies leaves
--- nothing to repair. The wait doubles from two seconds up to a minute.
+-- Records that a job was claimed as the trial job (probe) of a queue's open circuit breaker. The next probe is
+-- scheduled at once, as if this one had failed, so nothing needs repair if the node dies. The wait between probes
+-- doubles, from two seconds up to a minute.
 -- Locks: the caller has locked the queue's row in queue_control.
 -- Index: queue_control_pk.
 update workhorse.queue_control

@@ -1,6 +1,8 @@
--- Finds up to 1,000 attempts whose lease has expired, and tells whether their node is known and live.
--- Locks: the runs of live nodes. Skips a locked one, because its node could not renew that lease. Returns the run of a
--- dead node even if it is locked, since that node's own transaction may hold it.
+-- Finds up to 1,000 running jobs whose lease has expired, and returns whether their node has a row in worker and is
+-- still live.
+-- Locks: the job_run rows of jobs on live nodes. A row that is already locked is left out, because that lock kept the
+-- node from renewing the lease. A job of a dead node is returned even if its row is locked, since the lock may belong
+-- to a transaction that the dead node left open.
 -- Indexes: job_run_running_idx, job_run_pk, worker_pk.
 select
   job_run.job_id, job_run.fence, worker.id is not null as worker_known,

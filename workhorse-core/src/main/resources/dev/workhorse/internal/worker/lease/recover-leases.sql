@@ -1,10 +1,13 @@
--- Takes back jobs whose lease has expired, and returns them, with the queue of those that are ready again and the
--- type of those that had begun. Raises their fence, so the old attempt can write nothing more.
--- A job that was claimed ahead and has not begun, as far as heartbeats and steps show, gets its attempt back. If the
--- node has died, the job counts a crash, unless it has one already and has not begun: its node stores that beginning at
--- once, so it cannot be at fault. If the node is live, its handler counts as lingering until it returns.
--- A job ends instead if it is overruled, or as cancelled if it was purged and has not begun.
--- Locks: the runs, in the order of their ids; skips locked ones. Checks the lease again under the lock.
+-- Takes jobs whose lease has expired away from their worker, and makes them ready again. Raises their fence, so that
+-- the old attempt can write nothing more. Returns each job, with its queue if it is ready again, and with its type if
+-- its handler had started.
+-- - A prefetched job whose handler had not started, as far as heartbeats and stored steps show, gets its attempt back.
+-- - If the node has died, the job's crash count goes up. The exception is a job with an earlier crash that had not
+--   started: the start of such a job is stored at once, so it cannot have caused this crash.
+-- - If the node is live, the handler is recorded in lingering_handler until it returns.
+-- - A job ends instead of becoming ready if it was cancelled or a newer job waits for it (see overruled.part.sql). It
+--   also ends, as cancelled, if its purge was requested and its handler had not started.
+-- Locks: the job_run rows, in the order of their ids; skips locked ones. Checks the lease again under the lock.
 -- Indexes: job_run_pk, checkpoint_pk, worker_pk, job_pk.
 with moment as materialized (
   select workhorse.clock() as at
@@ -99,7 +102,8 @@ event as (
   from taken
   returning job_id
 )
--- Reading event stores it before the history of end.part.sql, which PostgreSQL writes last because nothing reads it.
+-- Selecting from event makes PostgreSQL insert those rows first. The history rows of end.part.sql come after them,
+-- because nothing reads that insert and so it runs last.
 select event.job_id, recovered.queue, case when not taken.unbegun then taken.type end as lost_type
 from event
 join taken using (job_id)

@@ -1,6 +1,7 @@
--- Renews the leases of a node's attempts, and stores which of them have begun. Returns the attempts that it renewed,
--- and whether each is asked to stop. Changes no indexed column.
--- Locks: the runs, in the order of their ids; skips locked ones.
+-- Extends the leases of a node's running attempts, and records which prefetched jobs have started by now. Returns the
+-- attempts that were renewed, and whether each has a cancellation request. It changes no indexed column, so that
+-- PostgreSQL can update the rows without writing to the indexes.
+-- Locks: the job_run rows, in the order of their ids; skips locked ones.
 -- Index: job_run_pk.
 with held as materialized (
   select run.row_id, given.begun

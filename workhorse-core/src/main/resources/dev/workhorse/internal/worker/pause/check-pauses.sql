@@ -1,5 +1,6 @@
--- Removes the pauses that have ended. Returns every pause that ends by itself: whether it has ended, whether its
--- breaker is open and wants a probe, and the time until it ends or probes next, if that lies ahead.
+-- Deletes the queue pauses that have ended, and reports on all pauses that end without an operator: timed pauses and
+-- open circuit breakers. For each it returns whether it has just ended, whether the breaker is open, whether a trial
+-- job (probe) is due, and the milliseconds until the pause ends or the next probe is due, if that is in the future.
 -- Locks: the ended rows of queue_control; skips locked ones.
 -- Indexes: queue_control_pk, job_run_pk, job_run_ready_idx.
 with moment as materialized (

@@ -1,6 +1,8 @@
--- Stores what a probe has shown, unless it failed, which start-probe.sql has assumed. Only failed jobs stay in probed.
--- Unless it closes the breaker, the next probe is due at once. After a success, the turns and waits start over, so that
--- other good jobs get through. After a probe that showed nothing, the wait does not double.
+-- Records the result of a circuit breaker's trial job (probe), unless the probe failed. A failure needs no update,
+-- because start-probe.sql has already assumed one. The job is removed from probed, which lists only failed jobs.
+-- With :closes, the breaker closes. Otherwise the next probe is due at once. After a success, the count of probes is
+-- reset, which restarts both the probe strategies and the doubling waits, so that other good jobs get through. After an
+-- inconclusive probe, the count is restored, so the wait does not double.
 -- Locks: the queue's row in queue_control, and waits for it.
 -- Index: queue_control_pk.
 update workhorse.queue_control

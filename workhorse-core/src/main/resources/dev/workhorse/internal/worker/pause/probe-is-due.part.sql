@@ -1,5 +1,6 @@
--- A condition on a row of queue_control: its breaker is open, and a job may probe now. Expects moment (at).
--- The last probe must have ended or lost its lease. After five minutes it counts as hanging, and another one joins it.
+-- A condition on a row of queue_control: the queue's circuit breaker is open, and its next trial job (probe) may start
+-- now. The previous probe must have ended or lost its lease. If it has run for five minutes, it counts as hanging, and
+-- the next probe may start anyway. Expects moment (at).
 -- Index: job_run_pk.
 (
   queue_control.probe_at <= moment.at

@@ -1,4 +1,6 @@
--- Marks the transaction of a batch handler, so that other nodes can end it and the steps of its items lock nothing.
+-- Tags the transaction of a batch handler with the advisory locks of its jobs' attempts, so that other nodes can find
+-- and terminate it. Also lists the attempts in a transaction-local setting, which tells may_write_step that their steps
+-- need no row lock.
 -- Locks: a shared advisory lock for each of the first eight items only, because PostgreSQL's lock table is small.
 -- Indexes: job_run_pk, worker_pk.
 select

@@ -1,5 +1,5 @@
--- Terminates the sessions in which attempts that are over still have an open transaction. Returns one row for each
--- session, which tells whether this role was allowed to terminate it.
+-- Terminates the database sessions in which the given attempts, which have ended, still have an open transaction.
+-- Returns one row per session, which tells whether this role was allowed to terminate it.
 -- Locks: none.
 -- Reads pg_locks.
 select workhorse.end_transactions(array(

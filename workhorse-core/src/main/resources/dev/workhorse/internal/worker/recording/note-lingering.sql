@@ -1,6 +1,7 @@
--- Records that the handlers of some attempts still run, before the same transaction ends these attempts. Returns the
--- attempts that it recorded.
--- Locks: the runs; skips locked ones.
+-- Records lingering handlers: handlers that are still running although their attempts are about to be ended, for
+-- example after a timeout. Run it in the transaction that ends those attempts, before it does so. Returns the attempts
+-- that were recorded.
+-- Locks: the job_run rows; skips locked ones.
 -- Indexes: job_run_pk, job_pk.
 with moment as materialized (
   select workhorse.clock() as at

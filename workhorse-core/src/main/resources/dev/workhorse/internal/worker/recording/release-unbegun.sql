@@ -1,6 +1,7 @@
--- Releases claimed jobs whose handlers have not begun. They keep their positions in the queue, and the claim counts as
--- no attempt. Returns any request to cancel or purge them, which the caller applies in the same transaction.
--- Locks: each run, then the job if there is such a request; skips locked ones.
+-- Puts claimed jobs whose handlers have not started back into their queue. The jobs keep their positions, and the claim
+-- does not count as an attempt. Returns each job's pending cancellation or purge request, if any, which the caller
+-- carries out in the same transaction.
+-- Locks: each job_run row, then the job if there is such a request; skips locked ones.
 -- Indexes: job_run_pk, job_pk.
 with moment as materialized (
   select workhorse.clock() as at

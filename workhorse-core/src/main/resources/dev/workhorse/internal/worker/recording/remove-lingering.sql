@@ -1,5 +1,6 @@
--- Removes the lingering handlers that have returned, so that they no longer count for limits. Returns those it removed.
--- Locks: their rows. Skips one that an operator's transaction has locked, which a heartbeat then removes.
+-- Deletes the lingering_handler rows of handlers that have finally returned after their attempt was over, so that they
+-- no longer count for limits. Returns the deleted rows.
+-- Locks: their rows. A row that an operator's transaction has locked is skipped, and a later heartbeat deletes it.
 -- Index: lingering_handler_pk.
 delete from workhorse.lingering_handler
 where lingering_handler.ctid = any (array(

@@ -1,7 +1,9 @@
--- Suspends attempts and stores what they wait for. A wait that was stored before keeps its timeout. A wait for a child
--- or an event requests its own wake-up, because either may have arrived meanwhile. Returns the attempts that it
--- suspended: not those that have lost their lease, or whose cancellation was requested.
--- Locks: the runs, in the order of their ids; skips locked ones.
+-- Suspends attempts whose handlers have to wait for a sleep, a child or an event, and stores those waits in job_wait. A
+-- wait that an earlier suspension stored keeps its original timeout. For a child or an event, a wake-up is requested at
+-- once, because the child may have ended or the event arrived in the meantime.
+-- Returns the attempts that were suspended. That excludes attempts that have lost their lease or have a cancellation
+-- request.
+-- Locks: the job_run rows, in the order of their ids; skips locked ones.
 -- Indexes: job_run_pk, job_pk, job_wait_pk.
 with moment as materialized (
   select workhorse.clock() as at

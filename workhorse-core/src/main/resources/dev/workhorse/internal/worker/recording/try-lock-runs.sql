@@ -1,5 +1,6 @@
--- Tries to lock the runs of attempts. Returns the attempts for which it could not, and whether each has lost its lease.
--- Locks: the runs; skips locked ones.
+-- Tries to lock the job_run rows of the given attempts, without waiting. Returns the attempts whose row it could not
+-- lock. lost is true if the attempt has lost its lease, and false if another transaction has locked the row.
+-- Locks: the job_run rows; skips locked ones.
 -- Index: job_run_pk.
 select
   given.job_id, given.fence,
