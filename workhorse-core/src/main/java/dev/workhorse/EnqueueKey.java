@@ -16,9 +16,9 @@ public record EnqueueKey(String scope, String value, @Nullable String owner) {
 	/** The scope used when none is given. */
 	public static final String DEFAULT_SCOPE = "default";
 
-	private static final int SHORTEST_WITH_PREVIEW = 12;
+	private static final int MIN_LENGTH_FOR_PREVIEW = 12;
 
-	private static final int MOST_SHOWN = 6;
+	private static final int MAX_PREVIEW_CHARACTERS = 6;
 
 	/**
 	 * Create a key.
@@ -61,10 +61,10 @@ public record EnqueueKey(String scope, String value, @Nullable String owner) {
 	 */
 	public String preview() {
 		int length = length();
-		if (length < SHORTEST_WITH_PREVIEW) {
+		if (length < MIN_LENGTH_FOR_PREVIEW) {
 			return "•".repeat(length);
 		}
-		int shown = Math.min(MOST_SHOWN, length / 4);
+		int shown = Math.min(MAX_PREVIEW_CHARACTERS, length / 4);
 		int last = shown / 3;
 		return PrintableText.of(this.value.substring(0, this.value.offsetByCodePoints(0, shown - last)) + "…"
 				+ this.value.substring(this.value.offsetByCodePoints(this.value.length(), -last)));

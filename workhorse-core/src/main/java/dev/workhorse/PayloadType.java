@@ -39,7 +39,7 @@ public final class PayloadType {
 	private final String queue;
 
 	/** The most specific types that have a {@link JobType}; several may disagree. */
-	private final List<Class<?>> declaring;
+	private final List<Class<?>> declaringTypes;
 
 	private final PayloadKey key;
 
@@ -53,10 +53,10 @@ public final class PayloadType {
 		List<Class<?>> annotated = hierarchy.stream()
 			.filter((each) -> each.isAnnotationPresent(JobType.class))
 			.toList();
-		this.declaring = annotated.stream()
+		this.declaringTypes = annotated.stream()
 			.filter((each) -> annotated.stream().noneMatch((other) -> other != each && each.isAssignableFrom(other)))
 			.toList();
-		List<JobType> candidates = this.declaring.stream()
+		List<JobType> candidates = this.declaringTypes.stream()
 			.map((each) -> each.getAnnotation(JobType.class))
 			.distinct()
 			.toList();
@@ -157,8 +157,8 @@ public final class PayloadType {
 	public String requireJobType() {
 		if (this.jobType == null) {
 			throw new InvalidRequestException("type", "given, or named by @JobType on the payload's class",
-					this.type.getName() + ((this.declaring.isEmpty()) ? " without @JobType"
-							: ", which inherits different ones from " + this.declaring));
+					this.type.getName() + ((this.declaringTypes.isEmpty()) ? " without @JobType"
+							: ", which inherits different ones from " + this.declaringTypes));
 		}
 		return this.jobType;
 	}
@@ -177,7 +177,7 @@ public final class PayloadType {
 		Idempotency idempotency = Idempotency.key(key).scope(type);
 		// An inherited ttl acts as a default. As a given one, it would conflict with the
 		// requests of earlier releases, which ignored it.
-		return (this.ttl != null && this.declaring.contains(this.type)) ? idempotency.ttl(this.ttl) : idempotency;
+		return (this.ttl != null && this.declaringTypes.contains(this.type)) ? idempotency.ttl(this.ttl) : idempotency;
 	}
 
 	/**

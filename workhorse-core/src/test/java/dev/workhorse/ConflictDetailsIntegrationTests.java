@@ -29,7 +29,7 @@ class ConflictDetailsIntegrationTests {
 	private final String key = database.unique("conflict-details");
 
 	@Test
-	void tellsScopePreviewDigestLengthAndHolder() {
+	void tellsScopePreviewDigestLengthAndKeyOwner() {
 		UUID job = queue.enqueue("type", 1,
 				EnqueueOptions.idempotency(Idempotency.key("Invoice-2031-000123").scope("billing")));
 		EnqueueIdempotencyConflictException conflict = catchThrowableOfType(EnqueueIdempotencyConflictException.class,

@@ -105,7 +105,7 @@ class EnqueueAllIntegrationTests {
 	}
 
 	@Test
-	void thousandWithTenHeldKeysAreAcceptedButForThose() {
+	void thousandAreAcceptedExceptTenWhoseKeysHaveAnOwner() {
 		// seen elsewhere: oban-bg/oban#388
 		List<EnqueueResult> held = this.queue.enqueueAll(keyed(IntStream.range(0, 10).map((i) -> i * 100).toArray()));
 		List<EnqueueResult> all = this.queue.enqueueAll(keyed(IntStream.range(0, 1_000).toArray()));

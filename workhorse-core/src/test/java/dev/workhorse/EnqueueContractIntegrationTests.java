@@ -66,7 +66,7 @@ class EnqueueContractIntegrationTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void heldKeyReplaysAnEqualRequestInEveryState(StoredState state) {
+	void ownedKeyReplaysAnEqualRequestInEveryState(StoredState state) {
 		// seen elsewhere: triggerdotdev/trigger.dev PR#2376, inngest/inngest PR#3483
 		UUID original = enqueue(PAYLOAD).jobId();
 		state.bringAbout(database.jdbc(), original);
@@ -78,7 +78,7 @@ class EnqueueContractIntegrationTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void heldKeyRefusesADifferentRequestInEveryState(StoredState state) {
+	void ownedKeyRefusesADifferentRequestInEveryState(StoredState state) {
 		UUID original = enqueue(PAYLOAD).jobId();
 		state.bringAbout(database.jdbc(), original);
 		Map<String, Object> before = database.snapshot(original);

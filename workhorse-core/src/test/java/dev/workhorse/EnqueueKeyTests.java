@@ -48,7 +48,7 @@ class EnqueueKeyTests {
 	}
 
 	@Test
-	void everyTypeThatHoldsAKeyPrintsThePreviewOnly() {
+	void everyTypeThatContainsAKeyPrintsThePreviewOnly() {
 		Idempotency idempotency = Idempotency.key(SECRET).scope("billing").ttl(Duration.ofMinutes(1));
 		assertThat(idempotency.key()).hasToString("billing/tok_…ef");
 		assertThat(idempotency).hasToString("Idempotency[billing/tok_…ef, ttl=PT1M]");

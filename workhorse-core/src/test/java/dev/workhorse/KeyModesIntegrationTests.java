@@ -54,7 +54,7 @@ class KeyModesIntegrationTests {
 			DEBOUNCE,    expired, THROTTLE,    accepted
 			DEBOUNCE,    expired, DEBOUNCE,    non-replaceable/window-elapsed-pending
 			""")
-	void holdingModeAndRequestedModeDecide(KeyMode holding, String age, KeyMode requested, String expected) {
+	void modesOfTheKeyOwnerAndTheRequestDecide(KeyMode holding, String age, KeyMode requested, String expected) {
 		UUID holder = this.queue.enqueue("type", "payload", options(holding));
 		if (age.equals("expired")) {
 			database.clock().advance(WINDOW);
@@ -77,7 +77,7 @@ class KeyModesIntegrationTests {
 	}
 
 	@Test
-	void keyWhoseWindowMovesDuringTheWaitStaysWithItsHolder() {
+	void keyWhoseWindowMovesDuringTheWaitStaysWithItsOwner() {
 		UUID holder = this.queue.enqueue("type", "payload", options(KeyMode.DEBOUNCE));
 		database.clock().advance(WINDOW.minusSeconds(1));
 		CountDownLatch replaced = new CountDownLatch(1);

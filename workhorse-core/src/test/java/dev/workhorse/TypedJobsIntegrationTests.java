@@ -92,7 +92,7 @@ class TypedJobsIntegrationTests {
 	}
 
 	@Test
-	void keyOfThePayloadHoldsForRequestsAlone() {
+	void keyOfThePayloadAppliesOnlyToRequests() {
 		CaptureInvoice invoice = new CaptureInvoice(5, "1");
 		Workhorse workhorse = database.builder()
 			.manual()

@@ -117,8 +117,9 @@ final class CronTimetable implements Timetable {
 		ZoneOffsetTransition begin = rules.previousTransition(after.plusNanos(1));
 		ZoneOffsetTransition end = rules.nextTransition(after);
 		// what a gap has put off comes among the times after it
-		Instant putOff = (begin != null && begin.isGap()) ? next(after, begin.getOffsetBefore(), null, begin) : null;
-		Instant next = earlier(putOff, next(after, rules.getOffset(after), begin, end));
+		Instant shiftedByGap = (begin != null && begin.isGap()) ? next(after, begin.getOffsetBefore(), null, begin)
+				: null;
+		Instant next = earlier(shiftedByGap, next(after, rules.getOffset(after), begin, end));
 		while (end != null && (next == null || next.isAfter(end.getInstant()))) {
 			begin = end;
 			end = rules.nextTransition(begin.getInstant());
@@ -133,20 +134,21 @@ final class CronTimetable implements Timetable {
 	private @Nullable Instant next(Instant after, ZoneOffset offset, @Nullable ZoneOffsetTransition begin,
 			@Nullable ZoneOffsetTransition end) {
 		LocalDateTime from = LocalDateTime.ofInstant(after, offset);
-		if (begin != null && from.isBefore(first(begin))) {
-			from = first(begin).minusNanos(1);
+		if (begin != null && from.isBefore(firstLocalTimeAfter(begin))) {
+			from = firstLocalTimeAfter(begin).minusNanos(1);
 		}
 		LocalDateTime next = this.local.next(from);
-		return (next != null && (end == null || next.isBefore(limit(end)))) ? next.toInstant(offset) : null;
+		return (next != null && (end == null || next.isBefore(endOfLocalTimesBefore(end)))) ? next.toInstant(offset)
+				: null;
 	}
 
 	/** The first local time that counts at the offset after a change. */
-	private LocalDateTime first(ZoneOffsetTransition change) {
+	private LocalDateTime firstLocalTimeAfter(ZoneOffsetTransition change) {
 		return (this.everyHour || change.isGap()) ? change.getDateTimeAfter() : change.getDateTimeBefore();
 	}
 
 	/** The first local time that no longer counts at the offset before a change. */
-	private LocalDateTime limit(ZoneOffsetTransition change) {
+	private LocalDateTime endOfLocalTimesBefore(ZoneOffsetTransition change) {
 		return (this.everyHour || change.isOverlap()) ? change.getDateTimeBefore() : change.getDateTimeAfter();
 	}
 

@@ -266,7 +266,7 @@ class DedupeContractIntegrationTests {
 	}
 
 	@Test
-	void removingAnOldExecutionFreesNoKeyThatANewerOneHolds() {
+	void removingAnOldExecutionFreesNoKeyThatANewerOneOwns() {
 		UUID first = created("1", InvokeOptions.dedupeKey(this.key));
 		StoredState.RUNNING.bringAbout(database.jdbc(), first);
 		UUID second = invoke("2", InvokeOptions.dedupeKey(this.key)).jobId();
@@ -278,7 +278,7 @@ class DedupeContractIntegrationTests {
 	}
 
 	@Test
-	void retentionRemovesAnExecutionWithItsKeyAndFreesNoneThatANewerOneHolds() {
+	void retentionRemovesAnExecutionWithItsKeyAndFreesNoneThatANewerOneOwns() {
 		UUID finished = created("1", InvokeOptions.dedupeKey(this.key + "-finished"));
 		StoredState.SUCCEEDED.bringAbout(database.jdbc(), finished);
 		UUID slotted = created("1", InvokeOptions.throttle(Duration.ofDays(365), this.key));

@@ -53,7 +53,7 @@ class GroupsDocsIntegrationTests {
 	}
 
 	@Test
-	void queryForARollbackListsHeldJobsUntilTheyHaveRun() {
+	void queryForARollbackListsBlockedDependentsUntilTheyHaveRun() {
 		String page = Docs.page("upgrade-from-older-releases.md");
 		String held = page.split("### Roll back to 0.2.0", 2)[1].split("```(sql)?", 3)[1];
 		Queue queue = this.node.queue();

@@ -152,7 +152,7 @@ class HandlerDocsIntegrationTests {
 	}
 
 	@Test
-	void oneTenantFillsAllSlotsAndAnotherStillGetsItsTurn() {
+	void oneTenantFillsAllSlotsAndAnotherIsStillServed() {
 		assertThat(Docs.page("learning/workers.md")).contains("one node of ten slots", "concurrency-per-key=10`");
 		List<String> started = new CopyOnWriteArrayList<>();
 		Semaphore ends = new Semaphore(0);

@@ -33,7 +33,7 @@ class RetentionGrowthIntegrationTests extends AbstractGrowthTests {
 	}
 
 	@Test
-	void everyKeptJobIsRevisitedInTurn() {
+	void everyKeptJobIsRevisitedRoundRobin() {
 		seedKeptJobs(2_500);
 		sql("update workhorse.job set key_hash = null where payload in ('1', '1000', '1001', '2500')");
 		assertThat(maintain().jobs() + maintain().jobs() + maintain().jobs()).isEqualTo(4);

@@ -100,7 +100,7 @@ class ViewsGrowthIntegrationTests extends AbstractGrowthTests {
 	}
 
 	@Test
-	void retryingMembersOfAGroupShareOneLookupOfTheirWaiter() {
+	void retryingMembersOfAGroupShareOneLookupOfTheirDependent() {
 		seedGroup(0);
 		seedRuns(1, "true");
 		assertBudget(15, 23, 0, () -> assertThat(this.node.workflows().inProgress(10).items()).hasSize(1));

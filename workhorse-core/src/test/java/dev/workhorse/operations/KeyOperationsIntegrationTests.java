@@ -48,7 +48,7 @@ class KeyOperationsIntegrationTests {
 	private final Jobs jobs = database.jobs();
 
 	@Test
-	void explainTellsWhoHoldsTheKey() {
+	void explainNamesTheKeyOwner() {
 		UUID job = enqueue();
 		KeyExplanation explanation = this.jobs.explain("default", this.key);
 		assertThat(explanation.preview()).isEqualTo(new EnqueueKey("default", this.key).preview());

@@ -196,7 +196,7 @@ class RecurringJobsIntegrationTests {
 	}
 
 	@Test
-	void oneWhoseTimesCannotBeFoundIsPausedAndHoldsUpNobody() {
+	void scheduleWhoseTimesCannotBeFoundIsPausedAndBlocksNoOther() {
 		clock.freezeAt(NOON);
 		this.recurringJobs.put("broken", "work", null, HOURLY);
 		this.recurringJobs.put("sound", "work", null, HOURLY);

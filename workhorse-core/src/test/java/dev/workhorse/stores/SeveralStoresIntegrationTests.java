@@ -383,7 +383,7 @@ class SeveralStoresIntegrationTests {
 	}
 
 	@Test
-	void storesTakeTurnsAtTheSlots() {
+	void storesShareTheSlotsRoundRobin() {
 		CountDownLatch enqueued = new CountDownLatch(1);
 		Set<Thread> threads = ConcurrentHashMap.newKeySet();
 		Workhorse node = start(this.tenants.builder()

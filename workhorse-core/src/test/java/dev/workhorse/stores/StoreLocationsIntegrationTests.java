@@ -56,7 +56,7 @@ class StoreLocationsIntegrationTests {
 	}
 
 	@Test
-	void storeThatDoesNotAnswerHoldsUpOnlyThoseOfItsCluster() {
+	void storeThatDoesNotAnswerDelaysOnlyThoseOfItsCluster() {
 		use("a");
 		this.proxy.refuse();
 		postgres.stop();

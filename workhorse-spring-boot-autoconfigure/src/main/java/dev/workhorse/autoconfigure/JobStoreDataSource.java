@@ -19,9 +19,9 @@ public final class JobStoreDataSource {
 		this.dataSource = dataSource;
 	}
 
-	static JobStoreDataSource choose(ObjectProvider<DataSource> marked, ObjectProvider<DataSource> all) {
+	static JobStoreDataSource choose(ObjectProvider<DataSource> annotated, ObjectProvider<DataSource> all) {
 		try {
-			DataSource dataSource = marked.getIfAvailable();
+			DataSource dataSource = annotated.getIfAvailable();
 			return new JobStoreDataSource((dataSource != null) ? dataSource : all.getObject());
 		}
 		catch (NoUniqueBeanDefinitionException ex) {

@@ -34,15 +34,15 @@ final class OnJobDataSourceCondition extends AnyNestedCondition {
 	/**
 	 * The application has a {@link WorkhorseDataSource}.
 	 */
-	@Conditional(MarkedCondition.class)
-	static final class Marked {
+	@Conditional(AnnotatedCondition.class)
+	static final class Annotated {
 
 	}
 
 	/**
 	 * Looks for the mark without creating a bean.
 	 */
-	static final class MarkedCondition implements Condition {
+	static final class AnnotatedCondition implements Condition {
 
 		@Override
 		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {

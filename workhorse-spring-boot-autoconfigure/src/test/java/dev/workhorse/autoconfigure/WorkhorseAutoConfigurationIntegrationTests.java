@@ -114,7 +114,7 @@ class WorkhorseAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void markedDataSourceIsTheOneThatKeepsTheJobs() {
+	void annotatedDataSourceIsTheOneThatKeepsTheJobs() {
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(WorkhorseAutoConfiguration.class))
 			.withUserConfiguration(TwoDataSources.class)
 			.run((context) -> {
@@ -125,7 +125,7 @@ class WorkhorseAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void markedDataSourceIsEnoughEvenIfItIsNoDefaultCandidate() {
+	void annotatedDataSourceIsEnoughEvenIfItIsNoDefaultCandidate() {
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(WorkhorseAutoConfiguration.class))
 			.withUserConfiguration(OwnDatabaseForJobs.class)
 			.run((context) -> {

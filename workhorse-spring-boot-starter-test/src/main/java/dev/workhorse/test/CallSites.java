@@ -19,10 +19,10 @@ final class CallSites {
 
 	private static final StackWalker STACK = StackWalker.getInstance(Option.RETAIN_CLASS_REFERENCE);
 
-	private static final String CORE = origin(Queue.class);
+	private static final String CORE = codeLocation(Queue.class);
 
 	private static final Set<String> WORKHORSE = Stream.of(Queue.class, WorkhorseAutoConfiguration.class, Point.class)
-		.map(CallSites::origin)
+		.map(CallSites::codeLocation)
 		.collect(Collectors.toUnmodifiableSet());
 
 	private final String rootPackage;
@@ -41,7 +41,7 @@ final class CallSites {
 						(inCore) ? callee + "()" : null);
 			}
 			callee = frame.getMethodName();
-			inCore |= origin(frame.getDeclaringClass()).equals(CORE);
+			inCore |= codeLocation(frame.getDeclaringClass()).equals(CORE);
 		}
 		return new Site("", null);
 	}
@@ -49,13 +49,13 @@ final class CallSites {
 	// The application's classes are in a directory, or in a jar of another of its
 	// modules.
 	private boolean isOfApplication(StackFrame frame) {
-		String origin = origin(frame.getDeclaringClass());
-		return frame.getLineNumber() > 0 && !WORKHORSE.contains(origin)
-				&& ((origin.startsWith("file:") && origin.endsWith("/"))
+		String codeLocation = codeLocation(frame.getDeclaringClass());
+		return frame.getLineNumber() > 0 && !WORKHORSE.contains(codeLocation)
+				&& ((codeLocation.startsWith("file:") && codeLocation.endsWith("/"))
 						|| frame.getClassName().startsWith(this.rootPackage));
 	}
 
-	private static String origin(Class<?> type) {
+	private static String codeLocation(Class<?> type) {
 		CodeSource source = type.getProtectionDomain().getCodeSource();
 		return (source != null) ? String.valueOf(source.getLocation()) : "";
 	}

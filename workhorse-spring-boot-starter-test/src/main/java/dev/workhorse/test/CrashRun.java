@@ -23,7 +23,7 @@ final class CrashRun extends CrashHook {
 
 	private final List<Point> passed = new ArrayList<>();
 
-	private @Nullable Victim victim;
+	private @Nullable CrashedAttempt crashedAttempt;
 
 	/**
 	 * Create a run.
@@ -52,13 +52,13 @@ final class CrashRun extends CrashHook {
 	}
 
 	private boolean diesAt(Point point, JobContext job) {
-		if (this.victim != null) {
+		if (this.crashedAttempt != null) {
 			return false;
 		}
 		this.passed.add(point);
-		this.victim = (this.crashesAfter.test(this.passed)) ? new Victim(job, new Throwable("The node died here"))
-				: null;
-		return this.victim != null;
+		this.crashedAttempt = (this.crashesAfter.test(this.passed))
+				? new CrashedAttempt(job, new Throwable("The node died here")) : null;
+		return this.crashedAttempt != null;
 	}
 
 	@Override
@@ -84,8 +84,8 @@ final class CrashRun extends CrashHook {
 	/**
 	 * The attempt that has crashed, {@code null} if none has.
 	 */
-	@Nullable Victim victim() {
-		return this.victim;
+	@Nullable CrashedAttempt crashedAttempt() {
+		return this.crashedAttempt;
 	}
 
 	/**
@@ -95,7 +95,7 @@ final class CrashRun extends CrashHook {
 	 * @param stack how its handler came to the point, whose line may be in a shared
 	 * method or a fake
 	 */
-	record Victim(JobContext job, Throwable stack) {
+	record CrashedAttempt(JobContext job, Throwable stack) {
 	}
 
 }

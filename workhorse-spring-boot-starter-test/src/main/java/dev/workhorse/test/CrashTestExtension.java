@@ -35,12 +35,12 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 		Assert.isTrue(test.at() >= 0 && test.maxPoints() > 0,
 				"In @CrashTest, 'at' must not be negative, and 'maxPoints' must be positive");
 		if (test.at() > 0) {
-			return Stream.of(new Crashing(test.at(), null));
+			return Stream.of(new CrashingRun(test.at(), null));
 		}
 		// Lazy: JUnit takes the next element after it has run the previous one.
-		Counting counting = new Counting(test.maxPoints());
+		CountingRun counting = new CountingRun(test.maxPoints());
 		return Stream.iterate(0, (number) -> number <= counting.last(), (number) -> number + 1)
-			.map((number) -> (number == 0) ? counting : new Crashing(number, counting.points));
+			.map((number) -> (number == 0) ? counting : new CrashingRun(number, counting.points));
 	}
 
 	/**
@@ -64,14 +64,14 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 	/**
 	 * The run without a crash.
 	 */
-	private static final class Counting implements TestTemplateInvocationContext, InvocationInterceptor {
+	private static final class CountingRun implements TestTemplateInvocationContext, InvocationInterceptor {
 
 		private final int maxPoints;
 
 		/** Empty if this run has failed, and {@code null} if it was not selected. */
 		private volatile @Nullable List<Point> points;
 
-		Counting(int maxPoints) {
+		CountingRun(int maxPoints) {
 			this.maxPoints = maxPoints;
 		}
 
@@ -121,7 +121,7 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 	 * @param number the number of its point, from 1
 	 * @param counted all points, {@code null} if they were not counted
 	 */
-	private record Crashing(int number,
+	private record CrashingRun(int number,
 			@Nullable List<Point> counted) implements TestTemplateInvocationContext, InvocationInterceptor {
 
 		@Override
@@ -139,16 +139,17 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 				ReflectiveInvocationContext<Method> method, ExtensionContext context) throws Throwable {
 			CrashRun run = new CrashRun(context.getRequiredTestClass(), this::isReached);
 			Throwable failure = failureOf(test, run);
-			CrashRun.Victim victim = run.victim();
+			CrashRun.CrashedAttempt crashedAttempt = run.crashedAttempt();
 			if (failure instanceof TestAbortedException) {
 				throw failure;
 			}
-			if (victim != null && failure != null) {
-				AssertionError explained = new AssertionError(explain(run.passed(), victim.job(), failure), failure);
-				explained.addSuppressed(victim.stack());
+			if (crashedAttempt != null && failure != null) {
+				AssertionError explained = new AssertionError(explain(run.passed(), crashedAttempt.job(), failure),
+						failure);
+				explained.addSuppressed(crashedAttempt.stack());
 				throw explained;
 			}
-			if (victim == null && !wasSpared(run.passed())) {
+			if (crashedAttempt == null && !neededFewerStatements(run.passed())) {
 				throw new AssertionError(explainMiss(run.passed()), failure);
 			}
 			if (failure != null) {
@@ -168,7 +169,7 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 		/**
 		 * Whether a call of Workhorse was made, but needed fewer statements this time.
 		 */
-		private boolean wasSpared(List<Point> passed) {
+		private boolean neededFewerStatements(List<Point> passed) {
 			if (this.counted == null) {
 				return false;
 			}
@@ -178,13 +179,13 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 		}
 
 		private static long visits(List<Point> points, Point point) {
-			return points.stream().map(Point::place).filter(point.place()::equals).count();
+			return points.stream().map(Point::identity).filter(point.identity()::equals).count();
 		}
 
-		private String explain(List<Point> passed, JobContext victim, Throwable failure) {
+		private String explain(List<Point> passed, JobContext crashedAttempt, Throwable failure) {
 			Point point = passed.get(passed.size() - 1);
 			long visits = visits(passed, point);
-			String lastAttempt = (victim.attempt() < victim.maxAttempts()) ? ""
+			String lastAttempt = (crashedAttempt.attempt() < crashedAttempt.maxAttempts()) ? ""
 					: " A crash uses up an attempt, and this was the job's last; raise maxAttempts to let it run again.";
 			return "The test fails if the node dies in job %s%s.%s To run only this point, use @CrashTest(at = %d).%n%s"
 				.formatted(point.describe(), (visits > 1) ? " (visit %d of this point)".formatted(visits) : "",

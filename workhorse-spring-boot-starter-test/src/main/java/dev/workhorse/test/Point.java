@@ -17,7 +17,7 @@ record Point(String jobType, String handler, Kind kind, String event, String lin
 	 * Identify the place across the runs of a test. Names that the application chooses
 	 * are left out, because they may contain generated ids.
 	 */
-	List<Object> place() {
+	List<Object> identity() {
 		return List.of(this.jobType, this.kind, (this.kind == Kind.NAMED) ? "" : this.event, this.line);
 	}
 

@@ -124,7 +124,7 @@ final class Savepoints {
 			}
 			Transaction innermost = Savepoints.this.open.peek();
 			if (innermost != null && innermost != this) {
-				innermost.stepAside();
+				innermost.releaseUnlessWritten();
 			}
 			if (this.start == null) {
 				this.writersBefore = (Savepoints.this.open.isEmpty()) ? Savepoints.this.writersOfTest
@@ -149,7 +149,7 @@ final class Savepoints {
 			return this.start == null && this.aborted == null;
 		}
 
-		private void stepAside() throws SQLException {
+		private void releaseUnlessWritten() throws SQLException {
 			if (this.savepoints.size() > 1) {
 				// the application may still roll back to a savepoint of its own
 				return;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WatchedCall {
 
-	private static final ThreadLocal<@Nullable WatchedCall> OF_THREAD = new ThreadLocal<>();
+	private static final ThreadLocal<@Nullable WatchedCall> CURRENT = new ThreadLocal<>();
 
 	private final String jobType;
 
@@ -35,7 +35,7 @@ final class WatchedCall {
 	}
 
 	static @Nullable WatchedCall current() {
-		return OF_THREAD.get();
+		return CURRENT.get();
 	}
 
 	static boolean isEntry(StackFrame frame) {
@@ -43,8 +43,8 @@ final class WatchedCall {
 	}
 
 	boolean survives(Runnable call) {
-		WatchedCall outer = OF_THREAD.get();
-		OF_THREAD.set(this);
+		WatchedCall outer = CURRENT.get();
+		CURRENT.set(this);
 		try {
 			call.run();
 		}
@@ -52,7 +52,7 @@ final class WatchedCall {
 			this.dead = true;
 		}
 		finally {
-			OF_THREAD.set(outer);
+			CURRENT.set(outer);
 		}
 		return !this.dead;
 	}

@@ -47,7 +47,7 @@ public final class StoreSurvey<T> {
 
 	private final Supplier<T> question;
 
-	private final Map<String, Asked<T>> latest = new HashMap<>();
+	private final Map<String, StoreQuery<T>> latest = new HashMap<>();
 
 	private final Map<DataSource, Executor> threads = new HashMap<>();
 
@@ -70,7 +70,7 @@ public final class StoreSurvey<T> {
 	public Map<String, Answer<T>> answers() {
 		Map<String, Answer<T>> answers = new TreeMap<>();
 		askAll().forEach((store, asked) -> {
-			Answer<T> answer = asked.await(this.timing.patience());
+			Answer<T> answer = asked.await(this.timing.maxWait());
 			if (answer != null) {
 				answers.put(store, answer);
 			}
@@ -78,11 +78,11 @@ public final class StoreSurvey<T> {
 		return answers;
 	}
 
-	private synchronized Map<String, Asked<T>> askAll() {
+	private synchronized Map<String, StoreQuery<T>> askAll() {
 		List<StoreStatus> stores = this.workhorse.stores();
 		this.latest.keySet().retainAll(stores.stream().map(StoreStatus::name).collect(Collectors.toSet()));
 		this.threads.keySet().retainAll(stores.stream().map(StoreStatus::dataSource).collect(Collectors.toSet()));
-		Map<String, Asked<T>> asked = new HashMap<>();
+		Map<String, StoreQuery<T>> asked = new HashMap<>();
 		for (StoreStatus store : stores) {
 			if (!store.isStarting() && store.problem() == null) {
 				asked.put(store.name(), this.latest.compute(store.name(),
@@ -92,15 +92,15 @@ public final class StoreSurvey<T> {
 		return asked;
 	}
 
-	private boolean isOutdated(Asked<T> asked, StoreStatus store) {
+	private boolean isOutdated(StoreQuery<T> asked, StoreStatus store) {
 		boolean unchanged = store.idleFor().compareTo(asked.age().plus(this.timing.staleness())) > 0
 				&& asked.age().compareTo(this.timing.maxAgeWhileIdle()) < 0;
 		return asked.future().isDone() && (asked.future().isCompletedExceptionally() || !unchanged);
 	}
 
-	private Asked<T> ask(StoreStatus store, @Nullable Asked<T> before) {
+	private StoreQuery<T> ask(StoreStatus store, @Nullable StoreQuery<T> before) {
 		Answer<T> previous = (before != null) ? before.await(Duration.ZERO) : null;
-		return new Asked<>(System.nanoTime(), previous,
+		return new StoreQuery<>(System.nanoTime(), previous,
 				CompletableFuture.supplyAsync(
 						() -> new Answer<>(this.workhorse.inStore(store.name(), this.question), Instant.now(), false),
 						this.threads.computeIfAbsent(store.dataSource(), (database) -> newThreads())));
@@ -117,11 +117,11 @@ public final class StoreSurvey<T> {
 	/**
 	 * How long a survey waits for answers, and reuses them.
 	 *
-	 * @param patience how long to wait for a store after asking it
+	 * @param maxWait how long to wait for a store after asking it
 	 * @param maxAgeWhileIdle how long to reuse the answer of a store that has had no work
 	 * @param staleness how old the data of a new answer may be
 	 */
-	public record Timing(Duration patience, Duration maxAgeWhileIdle, Duration staleness) {
+	public record Timing(Duration maxWait, Duration maxAgeWhileIdle, Duration staleness) {
 	}
 
 	/**
@@ -135,30 +135,30 @@ public final class StoreSurvey<T> {
 	public record Answer<T>(T value, Instant at, boolean superseded) {
 	}
 
-	private record Asked<T>(long at, @Nullable Answer<T> previous, CompletableFuture<Answer<T>> future) {
+	private record StoreQuery<T>(long at, @Nullable Answer<T> previous, CompletableFuture<Answer<T>> future) {
 
 		Duration age() {
 			return Duration.ofNanos(System.nanoTime() - this.at);
 		}
 
-		@Nullable Answer<T> await(Duration patience) {
+		@Nullable Answer<T> await(Duration maxWait) {
 			try {
-				return this.future.get(patience.minus(age()).toNanos(), TimeUnit.NANOSECONDS);
+				return this.future.get(maxWait.minus(age()).toNanos(), TimeUnit.NANOSECONDS);
 			}
 			catch (ExecutionException ex) {
 				logger.debug("Could not query a job store", ex);
 				return null;
 			}
 			catch (TimeoutException ex) {
-				return standIn();
+				return previousAnswerIfRecent();
 			}
 			catch (InterruptedException ex) {
 				Thread.currentThread().interrupt();
-				return standIn();
+				return previousAnswerIfRecent();
 			}
 		}
 
-		private @Nullable Answer<T> standIn() {
+		private @Nullable Answer<T> previousAnswerIfRecent() {
 			return (this.previous != null && age().compareTo(MAX_OVERDUE) < 0)
 					? new Answer<>(this.previous.value(), this.previous.at(), true) : null;
 		}

@@ -13,7 +13,7 @@ public final class TagNames {
 	/** The tag of all names over the limit. */
 	public static final String OTHER = "other";
 
-	private static final int MOST = 200;
+	private static final int MAX_NAMES = 200;
 
 	private final Set<String> names = ConcurrentHashMap.newKeySet();
 
@@ -37,7 +37,7 @@ public final class TagNames {
 	 * @return the name, or {@link #OTHER}
 	 */
 	public String tag(String name) {
-		if (this.names.size() < MOST) {
+		if (this.names.size() < MAX_NAMES) {
 			this.names.add(name);
 		}
 		return (this.names.contains(name)) ? name : OTHER;

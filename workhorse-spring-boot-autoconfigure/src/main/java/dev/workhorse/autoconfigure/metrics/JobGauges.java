@@ -33,9 +33,9 @@ import io.micrometer.core.instrument.Tags;
 final class JobGauges {
 
 	/** How many rows one gauge has at the most. */
-	private static final int MOST_ROWS = 1_000;
+	private static final int MAX_ROWS = 1_000;
 
-	private static final Duration LONG_UNSUCCESSFUL = Duration.ofHours(1);
+	private static final Duration MIN_TIME_WITHOUT_SUCCESS = Duration.ofHours(1);
 
 	private final TagNames queues = new TagNames();
 
@@ -59,7 +59,7 @@ final class JobGauges {
 
 	private final Gauge nodes;
 
-	private final Gauge vacuumHeld;
+	private final Gauge vacuumBlockedFor;
 
 	private final Gauge unsuccessful;
 
@@ -67,12 +67,12 @@ final class JobGauges {
 
 	private final Gauge freeSlots;
 
-	private final Duration longestSilence;
+	private final Duration maxAge;
 
 	private volatile long updatedAt;
 
-	JobGauges(MeterRegistry registry, Duration longestSilence) {
-		this.longestSilence = longestSilence;
+	JobGauges(MeterRegistry registry, Duration maxAge) {
+		this.maxAge = maxAge;
 		this.issues = new Gauge(MultiGauge.builder("workhorse.issues").description("Issues that need attention"),
 				registry);
 		this.jobs = new Gauge(
@@ -104,7 +104,7 @@ final class JobGauges {
 		this.nodes = new Gauge(
 				MultiGauge.builder("workhorse.nodes").description("Live nodes that run jobs").baseUnit("nodes"),
 				registry);
-		this.vacuumHeld = new Gauge(MultiGauge.builder("workhorse.vacuum.held")
+		this.vacuumBlockedFor = new Gauge(MultiGauge.builder("workhorse.vacuum.held")
 			.description("How long vacuum has been held back, or 0 if that is less than five minutes")
 			.baseUnit("seconds"), registry);
 		this.unsuccessful = new Gauge(MultiGauge.builder("workhorse.recurring.unsuccessful")
@@ -164,7 +164,7 @@ final class JobGauges {
 	private void updateIssues(List<Count> stores) {
 		Map<Tags, Double> kinds = new HashMap<>();
 		Map<Tags, Double> types = new HashMap<>();
-		Map<Tags, Double> vacuumHeld = new HashMap<>();
+		Map<Tags, Double> vacuumBlockedFor = new HashMap<>();
 		for (Count store : stores) {
 			for (Issue issue : store.issues()) {
 				kinds.merge(
@@ -174,14 +174,14 @@ final class JobGauges {
 			store.details(UnhandledType.class)
 				.forEach((type) -> types.merge(queue(store, type.queue()).and("type", type.type()),
 						(double) type.jobs(), Double::sum));
-			vacuumHeld.putIfAbsent(store.tags(), 0.0);
+			vacuumBlockedFor.putIfAbsent(store.tags(), 0.0);
 			store.details(VacuumBlocker.class)
-				.forEach((blocker) -> vacuumHeld.merge(store.tags(),
+				.forEach((blocker) -> vacuumBlockedFor.merge(store.tags(),
 						(double) Duration.between(blocker.since(), store.now()).toSeconds(), Math::max));
 		}
 		this.issues.update(kinds);
 		this.unhandled.update(types);
-		this.vacuumHeld.update(vacuumHeld);
+		this.vacuumBlockedFor.update(vacuumBlockedFor);
 		updatePauses(stores);
 		updateRecurringJobs(stores);
 	}
@@ -192,7 +192,7 @@ final class JobGauges {
 		for (Count store : stores) {
 			for (RecurringJob job : store.details(RecurringJob.class)) {
 				Instant since = job.unsuccessfulSince();
-				if (since != null && since.isBefore(store.now().minus(LONG_UNSUCCESSFUL))) {
+				if (since != null && since.isBefore(store.now().minus(MIN_TIME_WITHOUT_SUCCESS))) {
 					ages.merge(queue(store, job.queue()).and("type", job.type()),
 							(double) Duration.between(since, store.now()).toSeconds(), Math::max);
 				}
@@ -234,8 +234,8 @@ final class JobGauges {
 		return store.tags().and("queue", this.queues.tag(name));
 	}
 
-	private boolean isSilent() {
-		return System.nanoTime() - this.updatedAt > this.longestSilence.toNanos();
+	private boolean isStale() {
+		return System.nanoTime() - this.updatedAt > this.maxAge.toNanos();
 	}
 
 	/**
@@ -267,14 +267,14 @@ final class JobGauges {
 
 		// Values without a row of their own share one, so that sums stay right.
 		private Tags row(Tags tags) {
-			Tags row = (this.seen.size() < MOST_ROWS || this.seen.contains(tags)) ? tags
+			Tags row = (this.seen.size() < MAX_ROWS || this.seen.contains(tags)) ? tags
 					: Tags.of(tags.stream().map((tag) -> Tag.of(tag.getKey(), TagNames.OTHER)).toList());
 			this.seen.add(row);
 			return row;
 		}
 
 		private double value(Tags tags) {
-			return (isSilent()) ? Double.NaN : this.values.getOrDefault(tags, 0.0);
+			return (isStale()) ? Double.NaN : this.values.getOrDefault(tags, 0.0);
 		}
 
 	}

@@ -237,7 +237,7 @@ class IncidentPageIntegrationTests {
 	}
 
 	@Test
-	void waitingJobLeadsToTheJobThatHoldsItsKey() throws Exception {
+	void waitingJobLinksToTheJobThatOwnsItsKey() throws Exception {
 		UUID first = this.queue.enqueue("export", 1, EnqueueOptions.defaults().queue("exports").concurrencyKey("acme"));
 		Polling.await("progress").until(() -> this.jobs.find(first).orElseThrow().progress() != null);
 		UUID second = this.queue.enqueue("export", 2,

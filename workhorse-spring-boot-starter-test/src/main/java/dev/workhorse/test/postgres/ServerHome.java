@@ -15,17 +15,17 @@ import dev.workhorse.autoconfigure.internal.startup.StartupException;
  */
 record ServerHome(Path path) {
 
-	private static final String MARKER = "embedded-postgres.txt";
+	private static final String MARKER_FILE = "embedded-postgres.txt";
 
 	static ServerHome open(Path directory) throws IOException {
 		Path path = Files.createDirectories(directory).toRealPath();
 		// in this order, since another JVM may be here too, and writes the marker first
 		if (isEmpty(path)) {
-			Files.writeString(path.resolve(MARKER),
+			Files.writeString(path.resolve(MARKER_FILE),
 					"Workhorse's test starter keeps a PostgreSQL here.\nTo begin again, stop the application and delete this directory.\n");
 			Files.writeString(path.resolve(".gitignore"), "*\n");
 		}
-		else if (!Files.exists(path.resolve(MARKER))) {
+		else if (!Files.exists(path.resolve(MARKER_FILE))) {
 			throw new StartupException("The directory %s for the embedded PostgreSQL has other files".formatted(path),
 					"set %s to a new or empty directory".formatted(EmbeddedPostgresLauncher.DIRECTORY), null);
 		}

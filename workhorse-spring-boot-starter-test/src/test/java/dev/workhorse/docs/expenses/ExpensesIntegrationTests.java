@@ -146,7 +146,7 @@ class ExpensesIntegrationTests {
 	}
 
 	@Test
-	void batchDoesNotLingerAndAnyFailedItemFailsTheTest() {
+	void batchLingerIsSkippedAndAnyFailedItemFailsTheTest() {
 		UUID good = this.queue.enqueue(new Email("billing@example.com"));
 		UUID bad = this.queue.enqueue(new Email("nowhere"));
 		assertThatExceptionOfType(JobFailedException.class).isThrownBy(this.jobs::runDue)

@@ -54,7 +54,7 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 	private static final long INTERVAL_MILLIS = 100;
 
 	/** Leaves a thread that is only late the time to take its connection. */
-	private static final int CHECKS = 3;
+	private static final int CHECKS_BEFORE_EVICTION = 3;
 
 	/** Weak, because job stores and refreshed beans come and go. */
 	private final Set<HikariDataSource> pools = Collections
@@ -167,13 +167,13 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 	private record Pool(HikariDataSource source) {
 
 		void evictIfStuck() throws InterruptedException {
-			if (!isHandingOver() || mayHoldItsDatabase()) {
+			if (!isHandingOver() || mayBeInMemoryDatabase()) {
 				return;
 			}
 			Executor virtualThreads = new VirtualThreadTaskExecutor();
 			CountDownLatch ran = new CountDownLatch(1);
 			virtualThreads.execute(ran::countDown);
-			for (int i = 0; i < CHECKS; i++) {
+			for (int i = 0; i < CHECKS_BEFORE_EVICTION; i++) {
 				if (ran.await(INTERVAL_MILLIS, TimeUnit.MILLISECONDS) || !isHandingOver()) {
 					return;
 				}
@@ -186,7 +186,7 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 		}
 
 		// An in-memory database ends with its last connection.
-		private boolean mayHoldItsDatabase() {
+		private boolean mayBeInMemoryDatabase() {
 			String url = String.valueOf(this.source.getJdbcUrl());
 			return !url.startsWith("jdbc:postgresql:")
 					&& (this.source.getMaxLifetime() == 0 || url.contains(":mem:") || url.contains(":memory:"));

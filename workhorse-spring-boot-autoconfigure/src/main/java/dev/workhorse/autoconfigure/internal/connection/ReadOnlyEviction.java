@@ -22,13 +22,13 @@ final class ReadOnlyEviction implements SQLExceptionOverride {
 
 	private final HikariDataSource pool;
 
-	private final @Nullable SQLExceptionOverride ofApplication;
+	private final @Nullable SQLExceptionOverride applicationOverride;
 
-	private final AtomicLong next = new AtomicLong(System.nanoTime());
+	private final AtomicLong nextEvictionAt = new AtomicLong(System.nanoTime());
 
-	ReadOnlyEviction(HikariDataSource pool, @Nullable SQLExceptionOverride ofApplication) {
+	ReadOnlyEviction(HikariDataSource pool, @Nullable SQLExceptionOverride applicationOverride) {
 		this.pool = pool;
-		this.ofApplication = ofApplication;
+		this.applicationOverride = applicationOverride;
 	}
 
 	@java.lang.Override
@@ -36,14 +36,14 @@ final class ReadOnlyEviction implements SQLExceptionOverride {
 		if (READ_ONLY_TRANSACTION.equals(failure.getSQLState()) && isDue()) {
 			this.pool.getHikariPoolMXBean().softEvictConnections();
 		}
-		return (this.ofApplication != null) ? this.ofApplication.adjudicate(failure)
+		return (this.applicationOverride != null) ? this.applicationOverride.adjudicate(failure)
 				: SQLExceptionOverride.Override.CONTINUE_EVICT;
 	}
 
 	private boolean isDue() {
-		long due = this.next.get();
+		long due = this.nextEvictionAt.get();
 		long now = System.nanoTime();
-		return now - due >= 0 && this.next.compareAndSet(due, now + INTERVAL.toNanos());
+		return now - due >= 0 && this.nextEvictionAt.compareAndSet(due, now + INTERVAL.toNanos());
 	}
 
 }

@@ -54,8 +54,8 @@ final class EventKeys {
 	EnqueueRequest request(DurableListener listener, Object event) {
 		String key = (listener.polymorphic()) ? PayloadType.of(event.getClass()).key(event) : null;
 		if (key != null) {
-			KeyExplanation.Holder holder = this.jobs.obtain().explain(classScope(listener, event), key).holder();
-			if (holder != null && holder.live()) {
+			KeyExplanation.Holder keyOwner = this.jobs.obtain().explain(classScope(listener, event), key).holder();
+			if (keyOwner != null && keyOwner.live()) {
 				return inClassScope(listener, event);
 			}
 		}
@@ -80,8 +80,8 @@ final class EventKeys {
 
 	private boolean hasClassOf(Object event, JobDetails job, DurableListener listener) {
 		try {
-			Object held = this.codec.obtain().read(job.payload(), listener.event().getType());
-			return held != null && held.getClass() == event.getClass();
+			Object storedEvent = this.codec.obtain().read(job.payload(), listener.event().getType());
+			return storedEvent != null && storedEvent.getClass() == event.getClass();
 		}
 		catch (PayloadException ex) {
 			// another version of the application published a class that this one lacks

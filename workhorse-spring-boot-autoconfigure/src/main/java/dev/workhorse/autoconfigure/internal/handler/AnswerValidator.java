@@ -19,13 +19,14 @@ public final class AnswerValidator implements Validator {
 
 	private static final String BEAN_VALIDATION = "org.springframework.validation.beanvalidation.OptionalValidatorFactoryBean";
 
-	private final Supplier<Optional<Validator>> own;
+	private final Supplier<Optional<Validator>> applicationValidator;
 
-	private final Supplier<Optional<Validator>> standard;
+	private final Supplier<Optional<Validator>> defaultValidator;
 
 	public AnswerValidator(AutowireCapableBeanFactory beanFactory) {
-		this.own = () -> Optional.ofNullable(beanFactory.getBeanProvider(Validator.class).getIfUnique());
-		this.standard = SingletonSupplier.of(() -> beanValidation(beanFactory));
+		this.applicationValidator = () -> Optional
+			.ofNullable(beanFactory.getBeanProvider(Validator.class).getIfUnique());
+		this.defaultValidator = SingletonSupplier.of(() -> beanValidation(beanFactory));
 	}
 
 	private static Optional<Validator> beanValidation(AutowireCapableBeanFactory beanFactory) {
@@ -42,7 +43,7 @@ public final class AnswerValidator implements Validator {
 
 	@Override
 	public void validate(Object answer, Errors errors) {
-		Stream.of(this.own, this.standard)
+		Stream.of(this.applicationValidator, this.defaultValidator)
 			.flatMap((candidate) -> candidate.get().stream())
 			.filter((validator) -> validator.supports(answer.getClass()))
 			.findFirst()

@@ -37,18 +37,18 @@ import org.springframework.util.ClassUtils;
 record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> parameters) {
 
 	/** What a method may take besides the payload. */
-	private static final Map<Class<?>, Function<JobContext, @Nullable Object>> FROM_CONTEXT = Map.of(JobContext.class,
-			(context) -> context, EventMetadata.class, JobContext::event, Occurrence.class, JobContext::occurrence,
-			JobFailure.class, JobContext::failure);
+	private static final Map<Class<?>, Function<JobContext, @Nullable Object>> CONTEXT_PARAMETERS = Map.of(
+			JobContext.class, (context) -> context, EventMetadata.class, JobContext::event, Occurrence.class,
+			JobContext::occurrence, JobFailure.class, JobContext::failure);
 
-	private static final String[] ASYNCHRONOUS = { "java.util.concurrent.CompletionStage",
+	private static final String[] ASYNC_RETURN_TYPES = { "java.util.concurrent.CompletionStage",
 			"org.reactivestreams.Publisher", "kotlinx.coroutines.flow.Flow", "kotlinx.coroutines.Job" };
 
 	/** The annotations whose methods Spring calls on another thread. */
-	private static final String[] ASYNC = { "org.springframework.scheduling.annotation.Async",
+	private static final String[] ASYNC_ANNOTATIONS = { "org.springframework.scheduling.annotation.Async",
 			"jakarta.ejb.Asynchronous", "jakarta.enterprise.concurrent.Asynchronous" };
 
-	private static final String TOO_EARLY = ", so the job would count as done before its work is finished";
+	private static final String COMPLETES_TOO_EARLY_MESSAGE = ", so the job would count as done before its work is finished";
 
 	private static final String COROUTINES = "kotlinx.coroutines.BuildersKt";
 
@@ -81,7 +81,7 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 	 * Whether a parameter of this type is no payload.
 	 */
 	static boolean isFromContext(Type type) {
-		return type instanceof Class<?> parameter && FROM_CONTEXT.containsKey(parameter);
+		return type instanceof Class<?> parameter && CONTEXT_PARAMETERS.containsKey(parameter);
 	}
 
 	private static void check(Method method, String description) {
@@ -91,7 +91,7 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 				description + " is a suspending function, but Kotlin's coroutines library is missing",
 				"add the dependency org.jetbrains.kotlinx:kotlinx-coroutines-reactor");
 		Class<?> returned = KotlinFunctions.valueType(method);
-		reject(isAsynchronous(returned), description + " returns " + returned.getName() + TOO_EARLY,
+		reject(isAsynchronous(returned), description + " returns " + returned.getName() + COMPLETES_TOO_EARLY_MESSAGE,
 				"wait for the work in the method and return its result; a handler may block");
 	}
 
@@ -100,11 +100,12 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 	 * these override, extend and implement.
 	 */
 	private static void checkAsync(Method method, Class<?> beanClass, String description) {
-		for (String name : ASYNC) {
+		for (String name : ASYNC_ANNOTATIONS) {
 			String annotation = " @" + ClassUtils.getShortName(name);
-			reject(isAnnotated(method, name), description + " is" + annotation + TOO_EARLY,
+			reject(isAnnotated(method, name), description + " is" + annotation + COMPLETES_TOO_EARLY_MESSAGE,
 					"remove the annotation; a handler may block");
-			reject(isAnnotated(beanClass, name), description + " belongs to a class that is" + annotation + TOO_EARLY,
+			reject(isAnnotated(beanClass, name),
+					description + " belongs to a class that is" + annotation + COMPLETES_TOO_EARLY_MESSAGE,
 					"annotate the other methods of the class instead; a handler may block");
 		}
 	}
@@ -117,7 +118,7 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 		if (Future.class.isAssignableFrom(type) || Flow.Publisher.class.isAssignableFrom(type)) {
 			return true;
 		}
-		for (String name : ASYNCHRONOUS) {
+		for (String name : ASYNC_RETURN_TYPES) {
 			ClassLoader classLoader = JobHandlerSignature.class.getClassLoader();
 			if (ClassUtils.isPresent(name, classLoader)
 					&& ClassUtils.resolveClassName(name, classLoader).isAssignableFrom(type)) {
@@ -165,7 +166,7 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 	@Nullable Object[] arguments(@Nullable Object payload, JobContext context) {
 		@Nullable Object[] arguments = new Object[this.parameters.size()];
 		for (int i = 0; i < arguments.length; i++) {
-			Function<JobContext, @Nullable Object> value = FROM_CONTEXT.get(this.parameters.get(i));
+			Function<JobContext, @Nullable Object> value = CONTEXT_PARAMETERS.get(this.parameters.get(i));
 			arguments[i] = (value != null) ? value.apply(context) : payload;
 		}
 		return arguments;

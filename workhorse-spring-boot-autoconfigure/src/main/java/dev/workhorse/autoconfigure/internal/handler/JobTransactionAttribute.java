@@ -53,7 +53,7 @@ final class JobTransactionAttribute extends DelegatingTransactionAttribute {
 	private boolean hasRuleFor(Throwable ex) {
 		return this.rules.getRollbackRules()
 			.stream()
-			.anyMatch((rule) -> !(rule instanceof StopsRollBack) && rule.getDepth(ex) >= 0);
+			.anyMatch((rule) -> !(rule instanceof RollbackOnStopRule) && rule.getDepth(ex) >= 0);
 	}
 
 	private boolean declares(Throwable ex) {

@@ -24,15 +24,15 @@ import org.springframework.web.context.request.RequestContextHolder;
  */
 public final class ThreadStateInterceptor implements WorkhorseInterceptor {
 
-	private final List<Supplier<Runnable>> holders = new ArrayList<>();
+	private final List<Supplier<Runnable>> stateSavers = new ArrayList<>();
 
 	public ThreadStateInterceptor() {
-		this.holders.add(ThreadStateInterceptor::saveLocale);
+		this.stateSavers.add(ThreadStateInterceptor::saveLocale);
 		if (isPresent("org.springframework.security.core.context.SecurityContextHolder")) {
-			this.holders.add(Security::save);
+			this.stateSavers.add(Security::save);
 		}
 		if (isPresent("org.springframework.web.context.request.RequestContextHolder")) {
-			this.holders.add(Web::save);
+			this.stateSavers.add(Web::save);
 		}
 	}
 
@@ -52,8 +52,8 @@ public final class ThreadStateInterceptor implements WorkhorseInterceptor {
 	}
 
 	private <T> T restoring(Callable<T> proceed) throws Exception {
-		List<Runnable> restores = new ArrayList<>(this.holders.size());
-		this.holders.forEach((holder) -> restores.add(holder.get()));
+		List<Runnable> restores = new ArrayList<>(this.stateSavers.size());
+		this.stateSavers.forEach((saver) -> restores.add(saver.get()));
 		try {
 			return proceed.call();
 		}

@@ -39,10 +39,10 @@ final class AdviceCode extends ClassVisitor {
 
 	private static final String INVOKE = "invoke(Lorg/aopalliance/intercept/MethodInvocation;)Ljava/lang/Object;";
 
-	private static final String WAIT = Type.getInternalName(SuspendExecution.class);
+	private static final String SUSPEND_EXECUTION = Type.getInternalName(SuspendExecution.class);
 
 	/** Compilers write try-with-resources and Kotlin's use as catches of Throwable. */
-	private static final Map<String, Integer> HANDLERS_OF_CLOSE = Map.of("addSuppressed", 2, "closeFinally", 1);
+	private static final Map<String, Integer> GENERATED_CATCHES_BY_CALL = Map.of("addSuppressed", 2, "closeFinally", 1);
 
 	private final Class<?> advice;
 
@@ -70,21 +70,21 @@ final class AdviceCode extends ClassVisitor {
 
 	static boolean letsWaitsPass(Method aspect) {
 		return new AdviceCode(aspect.getDeclaringClass(), Type.getInternalName(aspect.getDeclaringClass()))
-			.passesIn(aspect.getName() + Type.getMethodDescriptor(aspect));
+			.letsWaitsPassIn(aspect.getName() + Type.getMethodDescriptor(aspect));
 	}
 
 	static boolean letsWaitsPass(Class<?> interceptor, String declaringClass) {
 		AdviceCode code = new AdviceCode(interceptor, declaringClass.replace('.', '/'));
 		// a lambda does not tell which of those in its class it is
 		return (ClassUtils.isLambdaClass(interceptor)) ? code.follow(code.interceptorLambdas, Set.of()) == Use.PASSES
-				: code.passesIn(INVOKE);
+				: code.letsWaitsPassIn(INVOKE);
 	}
 
-	private boolean passesIn(String method) {
+	private boolean letsWaitsPassIn(String method) {
 		// as released, a try-with-resources excuses every catch in its method here
-		boolean classIsPlain = any((body) -> body.proceeds)
-				&& !any((body) -> body.handsOver() || (body.catchesErrors() && !body.triesWithResources));
-		return classIsPlain || any((body) -> body.knowsWaits)
+		boolean classIsPlain = any((body) -> body.proceeds) && !any(
+				(body) -> body.passesJoinPointElsewhere() || (body.catchesErrors() && !body.triesWithResources));
+		return classIsPlain || any((body) -> body.usesSuspendExecution)
 				|| (this.methods.containsKey(method) && useIn(method, Set.of()) == Use.PASSES);
 	}
 
@@ -161,14 +161,14 @@ final class AdviceCode extends ClassVisitor {
 
 		private boolean proceeds;
 
-		private boolean knowsWaits;
+		private boolean usesSuspendExecution;
 
 		private boolean triesWithResources;
 
 		/** The handlers that the last call accounts for, if a rethrow follows it. */
-		private int handlersOfClose;
+		private int generatedCatchesOfLastCall;
 
-		private int generatedHandlers;
+		private int generatedCatches;
 
 		Body() {
 			super(SpringAsmInfo.ASM_VERSION);
@@ -176,14 +176,14 @@ final class AdviceCode extends ClassVisitor {
 
 		Use use(Set<Call> path) {
 			Use use = follow(this.calls, path).or((this.proceeds) ? Use.PASSES : Use.ONLY_READS);
-			return (catchesErrors() && !this.knowsWaits) ? use.caught() : use;
+			return (catchesErrors() && !this.usesSuspendExecution) ? use.caught() : use;
 		}
 
 		boolean catchesErrors() {
-			return this.errorHandlers.size() > this.generatedHandlers;
+			return this.errorHandlers.size() > this.generatedCatches;
 		}
 
-		boolean handsOver() {
+		boolean passesJoinPointElsewhere() {
 			return this.calls.stream()
 				.anyMatch((call) -> call.isCallback() || !call.owner().equals(AdviceCode.this.name));
 		}
@@ -193,30 +193,30 @@ final class AdviceCode extends ClassVisitor {
 			if ("java/lang/Throwable".equals(type) || "java/lang/Error".equals(type)) {
 				this.errorHandlers.add(handler);
 			}
-			this.knowsWaits |= WAIT.equals(type);
+			this.usesSuspendExecution |= SUSPEND_EXECUTION.equals(type);
 		}
 
 		@Override
 		public void visitTypeInsn(int opcode, String type) {
-			this.knowsWaits |= WAIT.equals(type);
+			this.usesSuspendExecution |= SUSPEND_EXECUTION.equals(type);
 		}
 
 		@Override
 		public void visitInsn(int opcode) {
-			this.generatedHandlers += (opcode == Opcodes.ATHROW) ? this.handlersOfClose : 0;
-			this.handlersOfClose = 0;
+			this.generatedCatches += (opcode == Opcodes.ATHROW) ? this.generatedCatchesOfLastCall : 0;
+			this.generatedCatchesOfLastCall = 0;
 		}
 
 		@Override
 		public void visitJumpInsn(int opcode, Label label) {
-			this.handlersOfClose = 0;
+			this.generatedCatchesOfLastCall = 0;
 		}
 
 		@Override
 		public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
 			this.proceeds |= JOIN_POINTS.contains(owner) && name.equals("proceed");
 			this.triesWithResources |= name.equals("addSuppressed");
-			this.handlersOfClose = HANDLERS_OF_CLOSE.getOrDefault(name, 0);
+			this.generatedCatchesOfLastCall = GENERATED_CATCHES_BY_CALL.getOrDefault(name, 0);
 			if (takesJoinPoint(descriptor)) {
 				this.calls.add(new Call(owner, name + descriptor, false));
 			}

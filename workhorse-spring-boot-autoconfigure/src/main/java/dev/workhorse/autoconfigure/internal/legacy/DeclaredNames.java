@@ -51,7 +51,7 @@ final class DeclaredNames {
 	/**
 	 * Return the names in JSON that are neither declared nor keys of a map.
 	 */
-	Set<String> othersIn(String json, Type type) {
+	Set<String> undeclaredNamesIn(String json, Type type) {
 		Set<String> others = new HashSet<>();
 		try (JsonParser parser = JsonShape.PARSERS.createParser(json)) {
 			parser.nextToken();

@@ -51,7 +51,7 @@ public final class Jackson3FinalFields extends ValueDeserializerModifier {
 	/**
 	 * Return a copy of a mapper that reads final fields.
 	 */
-	public static JsonMapper readingThem(JsonMapper mapper) {
+	public static JsonMapper readingFinalFields(JsonMapper mapper) {
 		JsonMapper overwriting = mapper.rebuild().enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS).build();
 		return overwriting.rebuild()
 			.addModule(new SimpleModule("workhorse-final-fields")

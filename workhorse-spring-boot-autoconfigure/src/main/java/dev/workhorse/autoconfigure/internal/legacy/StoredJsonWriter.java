@@ -74,7 +74,7 @@ public final class StoredJsonWriter implements SmartLifecycle {
 						"Writing JSON with Jackson 2, because it wrote the latest jobs. Set "
 								+ "workhorse.payload.mapper=jackson2, or a node that starts without such jobs will use Jackson 3");
 		}
-		else if (stored.writer() == null && (namesDiffer || stored.doubtful())) {
+		else if (stored.writer() == null && (namesDiffer || stored.hasUnhandledType())) {
 			SetupWarnings.shared().report(SetupWarning.PAYLOAD_MAPPER, WRITING_WITH_JACKSON_3);
 		}
 		else {
@@ -87,19 +87,19 @@ public final class StoredJsonWriter implements SmartLifecycle {
 	 */
 	private Evidence examineLatestJobs(TwoMappersCodec codec, Map<String, Type> payloads, boolean namesDiffer) {
 		Set<String> examined = new HashSet<>();
-		boolean doubtful = false;
+		boolean hasUnhandledType = false;
 		try {
 			Jobs store = this.jobs.getObject();
 			for (JobSummary job : store.list(JobFilter.all(), null, MAX_JOBS).items()) {
 				Type type = payloads.get(job.type());
 				if (type == null) {
-					doubtful = true;
+					hasUnhandledType = true;
 				}
 				else if (examined.add(job.type())) {
 					String json = store.find(job.id()).map(JobDetails::payload).orElse("null");
 					Mapper writer = codec.writerOf(json, type, namesDiffer);
 					if (writer != null) {
-						return new Evidence(writer, doubtful);
+						return new Evidence(writer, hasUnhandledType);
 					}
 				}
 			}
@@ -108,7 +108,7 @@ public final class StoredJsonWriter implements SmartLifecycle {
 			// the schema may not exist yet, or the store may depend on a tenant
 			logger.debug("Could not read the latest jobs", ex);
 		}
-		return new Evidence(null, doubtful);
+		return new Evidence(null, hasUnhandledType);
 	}
 
 	@Override
@@ -131,9 +131,9 @@ public final class StoredJsonWriter implements SmartLifecycle {
 	 * What the latest jobs show.
 	 *
 	 * @param writer the mapper that wrote them
-	 * @param doubtful whether one has a type that only other nodes can judge
+	 * @param hasUnhandledType whether one has a type that only other nodes can judge
 	 */
-	private record Evidence(@Nullable Mapper writer, boolean doubtful) {
+	private record Evidence(@Nullable Mapper writer, boolean hasUnhandledType) {
 	}
 
 	/**

@@ -44,7 +44,7 @@ final class Jackson3TypedDates extends SimpleModule {
 				ValueDeserializer<?> deserializer) {
 			return (TypedDates.isChecked(bean.getBeanClass())
 					&& deserializer.getClass().getName().startsWith("tools.jackson."))
-							? new Exact(deserializer, JsonFormat.Value.empty()) : deserializer;
+							? new ExactDateDeserializer(deserializer, JsonFormat.Value.empty()) : deserializer;
 		}
 
 	}
@@ -60,28 +60,29 @@ final class Jackson3TypedDates extends SimpleModule {
 			if (declared == null || !declared.using().getName().startsWith("tools.jackson.databind.ext.javatime.")) {
 				return null;
 			}
-			return new Exact(ClassUtil.createInstance(declared.using(), true), JsonFormat.Value.empty());
+			return new ExactDateDeserializer(ClassUtil.createInstance(declared.using(), true),
+					JsonFormat.Value.empty());
 		}
 
 	}
 
-	private static final class Exact extends DelegatingDeserializer {
+	private static final class ExactDateDeserializer extends DelegatingDeserializer {
 
 		private final JsonFormat.Value format;
 
-		Exact(ValueDeserializer<?> lenient, JsonFormat.Value format) {
+		ExactDateDeserializer(ValueDeserializer<?> lenient, JsonFormat.Value format) {
 			super(lenient);
 			this.format = format;
 		}
 
 		@Override
 		protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> lenient) {
-			return new Exact(lenient, this.format);
+			return new ExactDateDeserializer(lenient, this.format);
 		}
 
 		@Override
 		public ValueDeserializer<?> createContextual(DeserializationContext context, @Nullable BeanProperty property) {
-			return new Exact(
+			return new ExactDateDeserializer(
 					context.handleSecondaryContextualization(getDelegatee(), property,
 							context.constructType(handledType())),
 					findFormatOverrides(context, property, handledType()));

@@ -40,25 +40,27 @@ final class DependentProperties {
 	}
 
 	private void checkPeriod(ConfigurationPropertyName period, ConfigurationPropertyName limit) {
-		if (is(period, Duration.class, (value) -> true) && !is(limit, String.class, (value) -> !value.isBlank())) {
+		if (isSetTo(period, Duration.class, (value) -> true)
+				&& !isSetTo(limit, String.class, (value) -> !value.isBlank())) {
 			warn(period, "Set '%s' to limit the rate.".formatted(limit));
 		}
 	}
 
 	private void checkRoles(ConfigurationPropertyName roles, ConfigurationPropertyName show) {
-		if (is(roles, String[].class, (value) -> value.length > 0)
-				&& !is(show, String.class, (value) -> !value.matches("(?i)never|always|"))) {
+		if (isSetTo(roles, String[].class, (value) -> value.length > 0)
+				&& !isSetTo(show, String.class, (value) -> !value.matches("(?i)never|always|"))) {
 			warn(roles, "Set '%s=when-authorized' to show values to these roles only.".formatted(show));
 		}
 	}
 
 	private void checkPerStore(ConfigurationPropertyName perStore, ConfigurationPropertyName interval) {
-		if (is(perStore, Boolean.class, Boolean::booleanValue) && is(interval, Duration.class, Duration::isZero)) {
+		if (isSetTo(perStore, Boolean.class, Boolean::booleanValue)
+				&& isSetTo(interval, Duration.class, Duration::isZero)) {
 			warn(perStore, "Set '%s' to more than 0 to count jobs.".formatted(interval));
 		}
 	}
 
-	private <T> boolean is(ConfigurationPropertyName name, Class<T> type, Predicate<T> condition) {
+	private <T> boolean isSetTo(ConfigurationPropertyName name, Class<T> type, Predicate<T> condition) {
 		try {
 			return this.binder.bind(name, Bindable.of(type)).map(condition::test).orElseGet(() -> false);
 		}
@@ -68,8 +70,8 @@ final class DependentProperties {
 		}
 	}
 
-	private void warn(ConfigurationPropertyName name, String cure) {
-		this.warnings.add("Property '%s' has no effect. %s".formatted(name, cure));
+	private void warn(ConfigurationPropertyName name, String advice) {
+		this.warnings.add("Property '%s' has no effect. %s".formatted(name, advice));
 	}
 
 }

@@ -52,41 +52,41 @@ public final class PropertyBounds {
 		PROPERTIES.put(field, new Property(property, value));
 	}
 
-	public <T> T check(Supplier<T> assembly) {
+	public <T> T check(Supplier<T> configuration) {
 		try {
-			return assembly.get();
+			return configuration.get();
 		}
 		catch (InvalidRequestException ex) {
-			throw blame(ex);
+			throw toPropertyViolation(ex);
 		}
 	}
 
 	/**
 	 * Blame the property of one queue, which has the name of the setting.
 	 */
-	public static void checkQueue(String name, Runnable assembly) {
+	public static void checkQueue(String name, Runnable configuration) {
 		try {
-			assembly.run();
+			configuration.run();
 		}
 		catch (InvalidRequestException ex) {
 			String property = DataObjectPropertyName.toDashedForm(ex.field());
-			InvalidConfigurationPropertyValueException blamed = violation(
+			InvalidConfigurationPropertyValueException invalid = violation(
 					"workhorse.worker.queues." + name + "." + property, ex.found(), ex.bound());
-			blamed.initCause(ex);
-			throw blamed;
+			invalid.initCause(ex);
+			throw invalid;
 		}
 	}
 
-	private RuntimeException blame(InvalidRequestException ex) {
+	private RuntimeException toPropertyViolation(InvalidRequestException ex) {
 		// retryPolicy.delay is a part of retryPolicy
 		Property property = PROPERTIES.getOrDefault(ex.field(), PROPERTIES.get(ex.field().split("\\.", 2)[0]));
 		if (property == null) {
 			return ex;
 		}
-		InvalidConfigurationPropertyValueException blamed = violation(property.name(),
+		InvalidConfigurationPropertyValueException invalid = violation(property.name(),
 				property.value().apply(this.properties), ex.bound());
-		blamed.initCause(ex);
-		return blamed;
+		invalid.initCause(ex);
+		return invalid;
 	}
 
 	public static InvalidConfigurationPropertyValueException violation(String property, @Nullable Object value,

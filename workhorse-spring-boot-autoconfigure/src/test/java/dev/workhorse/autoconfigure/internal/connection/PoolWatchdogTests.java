@@ -116,7 +116,7 @@ class PoolWatchdogTests {
 	@ParameterizedTest
 	@CsvSource({ "jdbc:h2:reports, 0, 0", "jdbc:h2:mem:reports, 60000, 0", "jdbc:sqlite::memory:, 60000, 0",
 			"jdbc:mysql:///reports, 60000, 1", "jdbc:postgresql:reports, 0, 1" })
-	void connectionsThatMayHoldTheirDatabaseAreKept(String url, long maxLifetime, int evictions)
+	void connectionsThatMayKeepAnInMemoryDatabaseAliveAreKept(String url, long maxLifetime, int evictions)
 			throws InterruptedException {
 		this.pool.setJdbcUrl(url);
 		this.pool.setMaxLifetime(maxLifetime);

@@ -76,7 +76,7 @@ class BatchHandlerMethodIntegrationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "noSize, sets no 'batch'", "noItems, takes no job items", "tooLarge, 2 to 1",
-			"tooSlow, 0 to 60 seconds", "lingerAlone, unless the handler takes a batch", "returns, no result" })
+			"tooSlow, 0 to 60 seconds", "batchLingerAlone, unless the handler takes a batch", "returns, no result" })
 	void mistakeIsExplained(String name, String message) {
 		Method method = ReflectionUtils.findMethod(Mistakes.class, name, List.class);
 		assertThatRuntimeException().isThrownBy(() -> BatchHandlerMethod.define("type",
@@ -119,7 +119,7 @@ class BatchHandlerMethodIntegrationTests {
 		void tooSlow(List<JobItem<String>> items);
 
 		@JobHandler(linger = "1s")
-		void lingerAlone(List<String> payload);
+		void batchLingerAlone(List<String> payload);
 
 		@JobHandler(batch = 2)
 		List<String> returns(List<JobItem<String>> items);

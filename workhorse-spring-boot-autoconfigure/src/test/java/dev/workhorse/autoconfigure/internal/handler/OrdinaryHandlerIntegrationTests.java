@@ -118,7 +118,7 @@ class OrdinaryHandlerIntegrationTests {
 	}
 
 	@Test
-	void waitInATransactionThatIsAlreadyMarkedIsAnOrdinaryFailure() {
+	void waitInATransactionThatIsAlreadyRollbackOnlyIsAnOrdinaryFailure() {
 		JobDetails job = run("marked");
 		assertThat(job).returns(JobState.SUCCEEDED, JobDetails::state).returns(2, JobDetails::attempt);
 		assertThat(job.errors().get(0).message()).contains("Cannot wait at step 'nap'");

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-import dev.workhorse.autoconfigure.internal.endpoint.response.Holds;
+import dev.workhorse.autoconfigure.internal.endpoint.response.BlockedReasons;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Extended;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
 import dev.workhorse.operations.ChildJob;
@@ -40,7 +40,7 @@ final class DiagnosisView {
 			.with("stepsCapped", diagnosis.steps().capped())
 			.with("timelineCapped", diagnosis.timeline().capped())
 			.with("node", diagnosis.node())
-			.with("holds", Holds.describe(diagnosis.holds(), values))
+			.with("holds", BlockedReasons.describe(diagnosis.holds(), values))
 			.with("failedAttempts",
 					diagnosis.failedAttempts().items().stream().map((failure) -> Failure.of(failure, values)).toList())
 			.with("log", Log.of(diagnosis.log(), values))
@@ -90,20 +90,20 @@ final class DiagnosisView {
 			diagnosis.childCounts().forEach((state, count) -> counts.put(state.label(), count));
 			long total = counts.values().stream().mapToLong(Long::longValue).sum();
 			List<ChildJob> shown = diagnosis.children().items();
-			Holds holds = Holds.find(jobs, shown.stream().map(ChildJob::id).toList(), values);
+			BlockedReasons reasons = BlockedReasons.find(jobs, shown.stream().map(ChildJob::id).toList(), values);
 			return new Children(counts, diagnosis.retryingChildren(), total >= Jobs.COUNT_LIMIT,
-					shown.stream().map((child) -> Child.of(child, holds, values)).toList(),
+					shown.stream().map((child) -> Child.of(child, reasons, values)).toList(),
 					diagnosis.children().capped());
 		}
 
 	}
 
 	private record Child(UUID id, String name, String state, @Nullable String errorType, @Nullable Object errorMessage,
-			List<Holds.Hold> holds) {
+			List<BlockedReasons.BlockedReason> holds) {
 
-		static Child of(ChildJob child, Holds holds, Values values) {
+		static Child of(ChildJob child, BlockedReasons reasons, Values values) {
 			return new Child(child.id(), child.name(), child.state().label(), child.errorType(),
-					values.text("error.message", child.errorMessage()), holds.of(child.id()));
+					values.text("error.message", child.errorMessage()), reasons.of(child.id()));
 		}
 
 	}

@@ -79,8 +79,8 @@ public final class PageAnswers {
 			JsonNode request = mapper.readTree(body);
 			String scope = request.path("scope").asText("");
 			String key = request.path("key").asText("");
-			List<LiveKey> held = this.jobs.findKeys(scope, key);
-			String digest = (!held.isEmpty()) ? held.get(0).digest() : this.jobs.explain(scope, key).digest();
+			List<LiveKey> liveKeys = this.jobs.findKeys(scope, key);
+			String digest = (!liveKeys.isEmpty()) ? liveKeys.get(0).digest() : this.jobs.explain(scope, key).digest();
 			return json(Map.of("digest", digest));
 		}
 		catch (InvalidRequestException | JsonProcessingException ex) {

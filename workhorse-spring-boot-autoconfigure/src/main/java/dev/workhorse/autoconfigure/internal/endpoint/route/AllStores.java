@@ -30,7 +30,7 @@ final class AllStores {
 
 	private static final Logger logger = LoggerFactory.getLogger(AllStores.class);
 
-	private static final Duration PATIENCE = Duration.ofSeconds(5);
+	private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
 
 	private final Workhorse workhorse;
 
@@ -38,7 +38,7 @@ final class AllStores {
 
 	AllStores(Workhorse workhorse) {
 		this.workhorse = workhorse;
-		this.probe = new StoreSurvey<>(workhorse, new StoreSurvey.Timing(PATIENCE, Duration.ZERO, Duration.ZERO),
+		this.probe = new StoreSurvey<>(workhorse, new StoreSurvey.Timing(PROBE_TIMEOUT, Duration.ZERO, Duration.ZERO),
 				() -> workhorse.jobs().find(new UUID(0, 0)).isPresent());
 	}
 
@@ -53,8 +53,8 @@ final class AllStores {
 		InvalidRequestException refusal = null;
 		for (StoreStatus store : this.workhorse.stores()) {
 			String name = store.name();
-			Answer<Boolean> sign = probed.get(name);
-			if (sign == null || sign.superseded()) {
+			Answer<Boolean> probeAnswer = probed.get(name);
+			if (probeAnswer == null || probeAnswer.superseded()) {
 				answers.missed(name, Objects.requireNonNullElse(store.problem(),
 						(store.isStarting()) ? "It is starting" : "It did not answer"));
 				continue;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-import dev.workhorse.autoconfigure.internal.endpoint.response.Holds;
+import dev.workhorse.autoconfigure.internal.endpoint.response.BlockedReasons;
 import dev.workhorse.autoconfigure.internal.endpoint.response.Previews;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
@@ -106,15 +106,15 @@ public final class WorkflowRoutes {
 	private record Part(String state, long jobs, @Nullable Job first) {
 	}
 
-	private record Job(UUID id, String queue, String type, String state, Instant createdAt, List<Holds.Hold> holds,
-			@Nullable String errorType, @Nullable Object errorMessage) {
+	private record Job(UUID id, String queue, String type, String state, Instant createdAt,
+			List<BlockedReasons.BlockedReason> holds, @Nullable String errorType, @Nullable Object errorMessage) {
 
 		static @Nullable Job of(@Nullable WorkflowJob job, Values values) {
 			if (job == null) {
 				return null;
 			}
 			return new Job(job.id(), job.queue(), job.type(), job.state().label(), job.createdAt(),
-					Holds.describe(job.holds(), values), job.errorType(),
+					BlockedReasons.describe(job.holds(), values), job.errorType(),
 					values.text("error.message", job.errorMessage()));
 		}
 

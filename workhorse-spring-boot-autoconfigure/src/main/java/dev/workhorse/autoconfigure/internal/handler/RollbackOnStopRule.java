@@ -11,20 +11,20 @@ import org.springframework.transaction.interceptor.RollbackRuleAttribute;
  * wins. Other threads never match. If the interceptor is a bean,
  * {@link JobTransactionAttribute} decides instead.
  */
-final class StopsRollBack extends RollbackRuleAttribute {
+final class RollbackOnStopRule extends RollbackRuleAttribute {
 
 	private static final int NO_MATCH = -1;
 
-	private static final int FARTHEST = Integer.MAX_VALUE - 1;
+	private static final int WEAKEST_MATCH_DEPTH = Integer.MAX_VALUE - 1;
 
-	StopsRollBack() {
-		super(StopsRollBack.class.getName());
+	RollbackOnStopRule() {
+		super(RollbackOnStopRule.class.getName());
 	}
 
 	@Override
 	public int getDepth(Throwable exception) {
 		CurrentCall call = CurrentCall.current();
-		return (call != null && call.isStopped()) ? FARTHEST : NO_MATCH;
+		return (call != null && call.isStopped()) ? WEAKEST_MATCH_DEPTH : NO_MATCH;
 	}
 
 }

@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
  * Describes why the jobs of a response wait, for their member {@code holds}. Event
  * filters and concurrency keys are masked like payloads.
  */
-public final class Holds {
+public final class BlockedReasons {
 
 	private final Map<UUID, List<JobHold>> byJob;
 
 	private final Values values;
 
-	private Holds(Map<UUID, List<JobHold>> byJob, Values values) {
+	private BlockedReasons(Map<UUID, List<JobHold>> byJob, Values values) {
 		this.byJob = byJob;
 		this.values = values;
 	}
@@ -29,19 +29,20 @@ public final class Holds {
 	/**
 	 * Read the holds of up to 1,000 jobs.
 	 */
-	public static Holds find(Jobs jobs, Collection<UUID> jobIds, Values values) {
-		return new Holds(jobs.holds(jobIds), values);
+	public static BlockedReasons find(Jobs jobs, Collection<UUID> jobIds, Values values) {
+		return new BlockedReasons(jobs.holds(jobIds), values);
 	}
 
-	public List<Hold> of(UUID jobId) {
+	public List<BlockedReason> of(UUID jobId) {
 		return describe(this.byJob.getOrDefault(jobId, List.of()), this.values);
 	}
 
-	public static List<Hold> describe(List<JobHold> holds, Values values) {
-		return holds.stream()
-			.map((hold) -> new Hold(hold.kind(), hold.queue(), hold.name(), values.filter(hold.filter()),
-					values.text("concurrencyKey", hold.concurrencyKey()), hold.limit(), hold.jobId(), hold.until(),
-					hold.count(), hold.isCapped(), hold.total(), hold.isGroup()))
+	public static List<BlockedReason> describe(List<JobHold> reasons, Values values) {
+		return reasons.stream()
+			.map((reason) -> new BlockedReason(reason.kind(), reason.queue(), reason.name(),
+					values.filter(reason.filter()), values.text("concurrencyKey", reason.concurrencyKey()),
+					reason.limit(), reason.jobId(), reason.until(), reason.count(), reason.isCapped(), reason.total(),
+					reason.isGroup()))
 			.toList();
 	}
 
@@ -61,7 +62,7 @@ public final class Holds {
 	 * @param total all prerequisites
 	 * @param group whether the prerequisites are members of a group
 	 */
-	public record Hold(String kind, @Nullable String queue, @Nullable String name, @Nullable Object filter,
+	public record BlockedReason(String kind, @Nullable String queue, @Nullable String name, @Nullable Object filter,
 			@Nullable Object concurrencyKey, @Nullable Integer limit, @Nullable UUID jobId, @Nullable Instant until,
 			@Nullable Long count, boolean capped, @Nullable Long total, boolean group) {
 	}
