@@ -155,6 +155,7 @@ class StatementBudgetIntegrationTests {
 			.workOn("one", 5)
 			.workOn("two", 5)
 			.handler(HandlerDefinition.of("idle", Integer.class, (payload, context) -> null)));
+		Polling.await("listening").until(() -> idle.workerStatus().listening());
 		Polling.await("the statements of the start are over")
 			.until(() -> Collections.frequency(
 					counter.sql().stream().map(StatementBudgetIntegrationTests::kind).toList(), "promotion") >= 2);

@@ -12,6 +12,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.DatabaseClock;
 import dev.workhorse.testsupport.Kind;
@@ -76,6 +77,7 @@ class StatisticsIntegrationTests {
 			Polling.await("both failed").until(() -> this.jobs.countFinished().getOrDefault(JobState.FAILED, 0L) == 2);
 			assertThat(this.jobs.statistics(Duration.ZERO).deadLetters())
 				.containsExactly(new DeadLetterCount("default", "fails", 2));
+			Loops.of(node).heartbeat();
 			assertThat(this.jobs.statistics(Duration.ZERO).nodes()).isOne();
 			assertThat(node.workerStatus().freeSlots()).containsOnlyKeys("default");
 			this.jobs.pause("default", AUDIT);

@@ -398,6 +398,12 @@ class SeveralStoresIntegrationTests {
 			node.inStore(store,
 					() -> node.queue().enqueueAll(Collections.nCopies(20, new EnqueueRequest(this.type, "job"))));
 		}
+		for (String store : this.tenants.stores.keySet()) {
+			// A store asks for a slot only after its first poll.
+			Loops loops = node.inStore(store, () -> Loops.of(node));
+			loops.poll();
+			loops.dispatch();
+		}
 		enqueued.countDown();
 		Polling.await("all jobs").until(() -> this.ran.size() == 60);
 		assertThat(this.ran.subList(0, 20)).contains("a", "b", "c");

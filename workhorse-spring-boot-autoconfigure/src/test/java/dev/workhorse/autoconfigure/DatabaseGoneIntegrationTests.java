@@ -65,9 +65,7 @@ class DatabaseGoneIntegrationTests {
 				.build()
 				.queue()
 				.enqueue("quick", "x");
-			Polling.await()
-				.atMost(Duration.ofSeconds(10))
-				.until(() -> caller.jobs().find(job).orElseThrow().state() == JobState.SUCCEEDED);
+			Polling.await().until(() -> caller.jobs().find(job).orElseThrow().state() == JobState.SUCCEEDED);
 			DataSource worker = context.getBean(WorkerConnections.class).dataSource();
 			assertThat(new JdbcTemplate(worker).queryForObject("show transaction_read_only", String.class))
 				.isEqualTo("off");

@@ -25,7 +25,7 @@ final class ChangesTour {
 	 * @return what was sent, and the answers
 	 */
 	List<Step> run(Consumer<UUID> running) {
-		step("A-2001 pending", this.client.status("A-2001", "pending", "1s"));
+		step("A-2001 pending", this.client.status("A-2001", "pending", "1m"));
 		step("A-2001 paid", this.client.status("A-2001", "paid", "0s"));
 		Answer packing = this.client.status("A-2002", "packing", "0s");
 		step("A-2002 packing", packing);

@@ -195,7 +195,9 @@ class FullPoolIntegrationTests {
 		enqueue();
 		enqueue();
 		Polling.await("both handlers").until(() -> begun.getCount() == 0);
-		beginRequests(1);
+		// The second request gets the connection that the listener gives up after a
+		// second.
+		beginRequests(2);
 		full.countDown();
 		Waits.EFFECT.skipUntil(() -> this.runs.get() == 2);
 		assertThat(storedEffects()).isZero();

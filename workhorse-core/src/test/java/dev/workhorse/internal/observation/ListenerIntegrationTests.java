@@ -60,11 +60,12 @@ class ListenerIntegrationTests {
 			}
 			return null;
 		})));
-		// the next claim is on another thread: give it no chance to overtake the news of
-		// the end
 		UUID job = node.queue()
-			.enqueue("told", "x", EnqueueOptions.defaults().retryPolicy(RetryPolicy.fixed(Duration.ofMillis(500))));
+			.enqueue("told", "x", EnqueueOptions.defaults().retryPolicy(RetryPolicy.fixed(Duration.ofHours(1))));
 		enqueued.countDown();
+		// The next claim is on another thread, and must not overtake the news of the end.
+		Polling.await("the first end").until(() -> told.size() == 2);
+		database.clock().advance(Duration.ofHours(1));
 		this.nodes.await(job, JobState.SUCCEEDED);
 		Polling.await("told").until(() -> told.size() == 4);
 		assertThat(told).containsExactly("claim default 1 running 1", "end 1 retried outcomes 0",

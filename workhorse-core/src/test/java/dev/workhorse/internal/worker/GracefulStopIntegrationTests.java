@@ -248,10 +248,11 @@ class GracefulStopIntegrationTests {
 			.maintenanceInterval(Duration.ofMillis(50))
 			.handler(handler("gone", end, new AtomicInteger())));
 		UUID job = node.queue().enqueue("gone", "block", EnqueueOptions.defaults().queue("gone"));
-		this.nodes.await(job, JobState.RUNNING);
+		Polling.await("the handler").until(() -> this.waiting.get() == 1);
 		try (Logs logs = new Logs()) {
 			outage.begin();
 			Polling.await("noticed").until(() -> !node.workerStatus().working());
+			Polling.await("a failed clean-up").until(() -> !logs.containing("Maintenance failed").isEmpty());
 			CompletableFuture<Void> stop = CompletableFuture.runAsync(() -> node.stop(Duration.ZERO));
 			Polling.await("the release").until(() -> !logs.containing("Releasing 1 jobs").isEmpty());
 			Polling.await("its failure").until(() -> !logs.containing("Result-recorder failed").isEmpty());

@@ -3,6 +3,7 @@ package dev.workhorse.autoconfigure.health;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
@@ -47,7 +48,7 @@ class WorkhorseHealthIndicatorIntegrationTests {
 			Polling.await("listening").until(() -> workhorse.workerStatus().listening());
 			assertThat(indicator.health().getStatus()).isEqualTo(Status.UP);
 			Polling.await("looked for jobs").until(() -> workhorse.workerStatus().sincePoll() != null);
-			Map<String, Object> details = indicator.health().getDetails();
+			Map<String, Object> details = awaitIssues(indicator::health);
 			assertThat(details).containsEntry("worker", "working")
 				.containsEntry("wakeUp", "listening")
 				.containsEntry("unhandledTypes", List.of())
@@ -74,10 +75,10 @@ class WorkhorseHealthIndicatorIntegrationTests {
 			WorkhorseHealthIndicator indicator = indicator(workhorse);
 			List<UnhandledType> one = List.of(new UnhandledType("default", "of the next version", 1));
 			assertThat(indicator.health().getStatus()).isEqualTo(Status.UP);
-			assertThat(indicator.health().getDetails()).containsEntry("unhandledTypes", one);
+			assertThat(awaitIssues(indicator::health)).containsEntry("unhandledTypes", one);
 			workhorse.queue().enqueue("of the next version", 2);
 			assertThat(indicator.health().getDetails()).containsEntry("unhandledTypes", one);
-			assertThat(indicator(workhorse).health().getDetails()).containsEntry("unhandledTypes",
+			assertThat(awaitIssues(() -> indicator(workhorse).health())).containsEntry("unhandledTypes",
 					List.of(new UnhandledType("default", "of the next version", 2)));
 			workhorse.stop(Duration.ZERO);
 		}
@@ -94,7 +95,7 @@ class WorkhorseHealthIndicatorIntegrationTests {
 			new JdbcTemplate(database.dataSource()).update(
 					"update workhorse.recurring_job set unsuccessful_since = '2026-01-01T06:00Z' where name = 'failing'");
 			Polling.await("working").until(() -> workhorse.workerStatus().working());
-			assertThat(indicator(workhorse).health().getDetails()).containsEntry("recurringJobs",
+			assertThat(awaitIssues(() -> indicator(workhorse).health())).containsEntry("recurringJobs",
 					List.of("failing has not succeeded since 2026-01-01T06:00:00Z"));
 			workhorse.stop(Duration.ZERO);
 		}
@@ -108,7 +109,7 @@ class WorkhorseHealthIndicatorIntegrationTests {
 			workhorse.recurringJobs().put("report", "some", null, Recurrence.cron("@daily"));
 			new JdbcTemplate(database.dataSource())
 				.update("update workhorse.recurring_job set unsuccessful_since = now(), next_at = '2026-01-01T00:00Z'");
-			assertThat(indicator(workhorse).health().getDetails()).containsEntry("recurringJobs",
+			assertThat(awaitIssues(() -> indicator(workhorse).health())).containsEntry("recurringJobs",
 					List.of("report is late; it was due at 2026-01-01T00:00:00Z"));
 			workhorse.stop(Duration.ZERO);
 		}
@@ -155,6 +156,15 @@ class WorkhorseHealthIndicatorIntegrationTests {
 			assertThat(indicator.health().getStatus()).isEqualTo(Status.UP);
 			workhorse.stop(Duration.ZERO);
 		}
+	}
+
+	/**
+	 * Return the first details that have the issues. A check waits only a second for
+	 * them.
+	 */
+	private static Map<String, Object> awaitIssues(Supplier<Health> check) {
+		return Polling.await("the issues")
+			.until(() -> check.get().getDetails(), (details) -> !"not read yet".equals(details.get("issuesAsOf")));
 	}
 
 	private static Workhorse workhorse(DataSource dataSource, boolean workerEnabled) {

@@ -104,7 +104,7 @@ class ExecutionLimitsIntegrationTests {
 			timeOut();
 			JobDetails done = this.nodes.await(job, JobState.SUCCEEDED);
 			assertThat(done.result()).isEqualTo("\"attempt 2\"");
-			assertThat(node.workerStatus().inFlight()).containsEntry("default", 1);
+			Polling.await("only the late handler").until(() -> node.workerStatus().inFlight().get("default") == 1);
 			assertThat(told).containsExactly("timeout of stubborn in default");
 			this.nodes.advance(Duration.ofSeconds(1));
 			Polling.await("said so").until(() -> logs.containing("keeps its slot in queue 'default'").size() == 1);

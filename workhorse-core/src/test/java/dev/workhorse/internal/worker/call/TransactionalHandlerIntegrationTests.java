@@ -109,7 +109,7 @@ class TransactionalHandlerIntegrationTests {
 		assertThat(done.errors()).singleElement().returns("after the writes", JobDetails.AttemptError::message);
 		assertThat(effects(job)).containsExactly("attempt 2");
 		assertThat(database.count("job where type = 'follow-up'")).as("jobs of the attempt that committed").isOne();
-		assertThat(node.workerStatus().inFlight()).containsEntry("default", 0);
+		awaitIdle(node);
 	}
 
 	@Test
@@ -180,9 +180,12 @@ class TransactionalHandlerIntegrationTests {
 			goOn.countDown();
 			Polling.await("both handlers pause").until(() -> {
 				jdbc.execute("select pg_stat_clear_snapshot()");
-				return jdbc
-					.queryForObject("select count(*) = 2 from pg_stat_activity where datname = current_database() "
-							+ "and query = 'rollback to savepoint workhorse_runs'", Boolean.class);
+				// After a second, a handler asks who waits for it before each pause.
+				return jdbc.queryForObject("""
+						select count(*) = 2 from pg_stat_activity
+						where datname = current_database() and state = 'idle in transaction'
+						  and query ~ 'rollback to savepoint workhorse_runs|pg_blocking_pids'
+						""", Boolean.class);
 			});
 		});
 		assertThat(this.nodes.await(kept, JobState.SUCCEEDED).attempt()).isOne();

@@ -188,9 +188,11 @@ class OrderedQueueIntegrationTests {
 	@Test
 	void delayedJobTakesItsPlaceWhenItIsDue() {
 		List<String> ran = new CopyOnWriteArrayList<>();
+		database.clock().freezeAt(database.clock().now());
 		database.queue().enqueue("place", "delayed", ofKey("place").delay(Duration.ofMillis(300)));
 		database.queue().enqueue("place", "first", ofKey("place"));
 		database.queue().enqueue("place", "second", ofKey("place").priority(9));
+		database.clock().thaw();
 		this.nodes.start((node) -> node.workOn("moves", 4)
 			.ordered("moves")
 			.handler(HandlerDefinition.of("place", String.class, (payload, job) -> ran.add(String.valueOf(payload)))));

@@ -3,7 +3,10 @@ package dev.workhorse.internal.worker.lease;
 import java.time.Duration;
 
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.worker.Work;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -19,15 +22,23 @@ public final class ChildWorker {
 	public static void main(String[] args) {
 		PGSimpleDataSource dataSource = new PGSimpleDataSource();
 		dataSource.setUrl(args[0]);
-		Duration time = Duration.ofMillis(Long.parseLong(args[2]));
+		boolean frozen = Boolean.parseBoolean(args[2]);
+		if (frozen) {
+			NodeClock.freeze();
+		}
+		Jobs jobs = Workhorse.builder(dataSource).build().jobs();
 		Workhorse node = Workhorse.builder(dataSource)
 			.workOn(args[1], 2)
 			.lease(Duration.ofMillis(Long.parseLong(args[3])))
 			.pollInterval(Duration.ofMillis(50))
 			.handler(HandlerDefinition.of(args[1], String.class, (payload, context) -> {
 				System.out.println("begun " + context.attempt());
-				if (!"quick".equals(payload)) {
-					Work.simulate(time);
+				if ("overtaken".equals(payload)) {
+					Polling.await("the next attempt")
+						.until(() -> jobs.find(context.jobId()).orElseThrow().attempt() > context.attempt());
+				}
+				else if (!"quick".equals(payload)) {
+					Work.simulate(Duration.ofMinutes(1));
 				}
 				return "child";
 			}))
@@ -35,6 +46,11 @@ public final class ChildWorker {
 		node.start();
 		Polling.await("working").until(() -> node.workerStatus().working());
 		System.out.println("working");
+		// A node with a frozen clock polls only on request.
+		while (frozen) {
+			Loops.of(node).poll();
+			Work.simulate(Duration.ofMillis(50));
+		}
 	}
 
 }

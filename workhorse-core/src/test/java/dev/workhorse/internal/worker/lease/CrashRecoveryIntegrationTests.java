@@ -38,7 +38,7 @@ class CrashRecoveryIntegrationTests {
 
 	@Test
 	void killedNodesJobRunsElsewhereAfterTheLease() {
-		try (ChildJvm child = start("killed", "60000")) {
+		try (ChildJvm child = start("killed", false)) {
 			child.awaitLine("working");
 			UUID job = database.queue().enqueue("killed", "x", EnqueueOptions.defaults().queue("killed"));
 			child.awaitLine("begun 1");
@@ -55,11 +55,11 @@ class CrashRecoveryIntegrationTests {
 	@Test
 	void jobsThatNeverBeganLoseNoAttemptWithTheirNode() {
 		EnqueueOptions options = EnqueueOptions.defaults().queue("innocent");
-		try (ChildJvm child = start("innocent", "60000")) {
+		// With a frozen clock, quick jobs take no time, and none that is claimed ahead is
+		// released.
+		try (ChildJvm child = start("innocent", true)) {
 			child.awaitLine("working");
-			for (int i = 0; i < 60; i++) {
-				this.nodes.await(database.queue().enqueue("innocent", "quick", options), JobState.SUCCEEDED);
-			}
+			this.nodes.await(database.queue().enqueue("innocent", "quick", options), JobState.SUCCEEDED);
 			List<UUID> ahead = new ArrayList<>();
 			List<UUID> once = new ArrayList<>();
 			database.transaction().executeWithoutResult((status) -> {
@@ -85,9 +85,9 @@ class CrashRecoveryIntegrationTests {
 	@Test
 	void pausedNodesResultIsRefusedAndItWorksOn() {
 		// seen elsewhere: jobrunr/jobrunr#811, #1118, #1283, #763
-		try (ChildJvm child = start("paused", "1000")) {
+		try (ChildJvm child = start("paused", false)) {
 			child.awaitLine("working");
-			UUID job = database.queue().enqueue("paused", "x", EnqueueOptions.defaults().queue("paused"));
+			UUID job = database.queue().enqueue("paused", "overtaken", EnqueueOptions.defaults().queue("paused"));
 			child.awaitLine("begun 1");
 			child.pause();
 			Workhorse survivor = survivor("paused");
@@ -95,7 +95,7 @@ class CrashRecoveryIntegrationTests {
 			survivor.stop(Duration.ofSeconds(5));
 			child.resume();
 			child.awaitLine("Lease lost");
-			UUID next = database.queue().enqueue("paused", "x", EnqueueOptions.defaults().queue("paused"));
+			UUID next = database.queue().enqueue("paused", "quick", EnqueueOptions.defaults().queue("paused"));
 			assertThat(this.nodes.await(next, JobState.SUCCEEDED)).returns("\"child\"", JobDetails::result);
 			assertThat(this.nodes.job(job)).isEqualTo(done)
 				.returns("\"survivor\"", JobDetails::result)
@@ -110,9 +110,9 @@ class CrashRecoveryIntegrationTests {
 			.handler(HandlerDefinition.of(queue, String.class, (payload, context) -> "survivor")));
 	}
 
-	private static ChildJvm start(String queue, String millis) {
+	private static ChildJvm start(String queue, boolean frozenClock) {
 		return ChildJvm.of(ChildWorker.class)
-			.args(database.database().jdbcUrl(), queue, millis, Long.toString(LEASE.toMillis()))
+			.args(database.database().jdbcUrl(), queue, Boolean.toString(frozenClock), Long.toString(LEASE.toMillis()))
 			.start();
 	}
 

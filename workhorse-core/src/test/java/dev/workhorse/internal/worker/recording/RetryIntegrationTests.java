@@ -21,6 +21,8 @@ import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.runtime.Loops;
+import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -162,7 +164,7 @@ class RetryIntegrationTests {
 			seen.add(payload + " " + context.maxAttempts());
 			throw new IllegalStateException("no");
 		};
-		this.nodes.start((node) -> node
+		Workhorse worker = this.nodes.start((node) -> node
 			.handler(HandlerDefinition.of("own", String.class, handler)
 				.maxAttempts(2)
 				.retryPolicy(RetryPolicy.fixed(Duration.ofMinutes(10))))
@@ -176,6 +178,7 @@ class RetryIntegrationTests {
 		assertThat(delay(ofHandler)).isEqualTo(Duration.ofMinutes(10));
 		assertThat(delay(ofDefault)).isBetween(Duration.ofSeconds(16), Duration.ofSeconds(18));
 		assertThat(seen).containsExactlyInAnyOrder("explicit 7", "handler 2", "default 25");
+		Loops.of(worker).heartbeat();
 		// seen by a node that has no handlers
 		assertThat(Stream.of(explicit, ofHandler, ofDefault)).extracting((job) -> this.nodes.job(job).maxAttempts())
 			.containsExactly(7, 2, 25);

@@ -3,7 +3,7 @@ package dev.workhorse.autoconfigure.internal.event;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -12,6 +12,8 @@ import dev.workhorse.autoconfigure.Says;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.event.DurableEventListener;
 import dev.workhorse.handler.JobContext;
+import dev.workhorse.runtime.Timers;
+import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
@@ -151,6 +153,8 @@ class DurableEventListenerIntegrationTests {
 	void listenerThatTakesTooLongIsInterruptedAndTriedAgain() {
 		application(Slow.class).run((context) -> {
 			context.publishEvent(new OrderPaid("A-1", 17));
+			Polling.await("the listener").until(context.getBean(Slow.class).never::hasQueuedThreads);
+			Timers.timeOut(context.getBean(Workhorse.class));
 			Polling.await("retried").until(() -> SEEN.size() == 2);
 			assertThat(SEEN).containsExactly("interrupted", "in time");
 		});
@@ -412,10 +416,16 @@ class DurableEventListenerIntegrationTests {
 
 	static class Slow {
 
-		@DurableEventListener(executionTimeout = "PT0.05S", retryPolicy = "fixed:PT0.01S")
+		private final Semaphore never = new Semaphore(0);
+
+		@DurableEventListener(executionTimeout = "PT1H", retryPolicy = "fixed:PT0.01S")
 		void pack(OrderPaid event, JobContext job) {
 			try {
-				TimeUnit.SECONDS.sleep((job.attempt() == 1) ? 30 : 0);
+				if (job.attempt() == 1) {
+					this.never.acquire();
+				}
+				// The retry can overtake the thread that was interrupted.
+				Polling.await("the first attempt").until(() -> !SEEN.isEmpty());
 				SEEN.add("in time");
 			}
 			catch (InterruptedException ex) {
