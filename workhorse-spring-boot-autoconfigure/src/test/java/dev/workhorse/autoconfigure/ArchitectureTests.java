@@ -9,6 +9,8 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.workhorse.internal.loop.HandlerInterrupts;
 import dev.workhorse.internal.loop.SharedThreads;
+import dev.workhorse.internal.transaction.ConnectionReserve;
+import dev.workhorse.internal.transaction.OperatorCalls;
 import dev.workhorse.testsupport.Kind;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -24,9 +26,10 @@ class ArchitectureTests {
 			.and(Predicates.resideOutsideOfPackages("dev.workhorse.internal.handler",
 					"dev.workhorse.internal.validation", "dev.workhorse.internal.legacy",
 					"dev.workhorse.internal.setup"))
-			.and(DescribedPredicate.not(Predicates.belongToAnyOf(SharedThreads.class, HandlerInterrupts.class))))
+			.and(DescribedPredicate.not(Predicates.belongToAnyOf(SharedThreads.class, HandlerInterrupts.class,
+					OperatorCalls.class, ConnectionReserve.class))))
 		.because(
-				"what the starter can do, an application without Spring Boot must be able to do; only the rules for a handler's transaction are shared with @Transactional, the list of violations with @Valid, the spellings of stored JSON with Jackson 3, the set-up warnings with the page, the interrupts of handlers with the watchdog, and the way to create a thread");
+				"what the starter can do, an application without Spring Boot must be able to do; only the rules for a handler's transaction are shared with @Transactional, the list of violations with @Valid, the spellings of stored JSON with Jackson 3, the set-up warnings with the page, the interrupts of handlers with the watchdog, the spare connections with the endpoint, and the way to create a thread");
 
 	@ArchTest
 	static final ArchRule packagesHaveNoCycles = slices().matching("dev.workhorse.(**)").should().beFreeOfCycles();

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import javax.sql.DataSource;
 
 import dev.workhorse.internal.loop.SharedThreads;
+import dev.workhorse.internal.transaction.OperatorCalls;
 import dev.workhorse.runtime.StoreStatus;
 import dev.workhorse.runtime.Workhorse;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,7 @@ public final class StoreSurvey<T> {
 	public StoreSurvey(Workhorse workhorse, Timing timing, Supplier<T> question) {
 		this.workhorse = workhorse;
 		this.timing = timing;
-		this.question = question;
+		this.question = () -> OperatorCalls.run(question);
 	}
 
 	/**

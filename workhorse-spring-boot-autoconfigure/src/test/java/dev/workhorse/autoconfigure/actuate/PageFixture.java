@@ -84,6 +84,10 @@ final class PageFixture implements BeforeAllCallback, AfterEachCallback, AfterAl
 		return this.context;
 	}
 
+	TestDatabase database() {
+		return this.database;
+	}
+
 	Browser browser() {
 		return this.browser;
 	}

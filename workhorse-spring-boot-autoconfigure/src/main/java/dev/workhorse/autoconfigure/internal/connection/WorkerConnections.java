@@ -2,8 +2,6 @@ package dev.workhorse.autoconfigure.internal.connection;
 
 import javax.sql.DataSource;
 
-import com.zaxxer.hikari.HikariDataSource;
-import com.zaxxer.hikari.HikariPoolMXBean;
 import dev.workhorse.autoconfigure.internal.properties.WorkhorseProperties;
 import org.jspecify.annotations.Nullable;
 
@@ -24,13 +22,13 @@ public final class WorkerConnections implements SmartLifecycle, AutoCloseable {
 
 	private final DataSource shared;
 
-	private final @Nullable HikariDataSource pool;
+	private final @Nullable WorkerDataSource pool;
 
 	private final int minIdle;
 
 	private volatile boolean running;
 
-	private WorkerConnections(DataSource shared, @Nullable HikariDataSource pool) {
+	private WorkerConnections(DataSource shared, @Nullable WorkerDataSource pool) {
 		this.shared = shared;
 		this.pool = pool;
 		this.minIdle = (pool != null) ? pool.getMinimumIdle() : 0;
@@ -69,10 +67,7 @@ public final class WorkerConnections implements SmartLifecycle, AutoCloseable {
 		this.running = false;
 		if (this.pool != null) {
 			this.pool.setMinimumIdle(0);
-			HikariPoolMXBean started = this.pool.getHikariPoolMXBean();
-			if (started != null) {
-				started.softEvictConnections();
-			}
+			this.pool.disconnect();
 		}
 	}
 

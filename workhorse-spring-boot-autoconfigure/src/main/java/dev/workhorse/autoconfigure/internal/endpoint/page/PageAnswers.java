@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.JobStoreException;
+import dev.workhorse.internal.transaction.OperatorCalls;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.LiveKey;
 import dev.workhorse.runtime.Workhorse;
@@ -79,9 +80,7 @@ public final class PageAnswers {
 			JsonNode request = mapper.readTree(body);
 			String scope = request.path("scope").asText("");
 			String key = request.path("key").asText("");
-			List<LiveKey> liveKeys = this.jobs.findKeys(scope, key);
-			String digest = (!liveKeys.isEmpty()) ? liveKeys.get(0).digest() : this.jobs.explain(scope, key).digest();
-			return json(Map.of("digest", digest));
+			return json(Map.of("digest", OperatorCalls.run(() -> findDigest(scope, key))));
 		}
 		catch (InvalidRequestException | JsonProcessingException ex) {
 			return json(Map.of("error", String.valueOf(ex.getMessage())));
@@ -89,6 +88,11 @@ public final class PageAnswers {
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
+	}
+
+	private String findDigest(String scope, String key) {
+		List<LiveKey> live = this.jobs.findKeys(scope, key);
+		return (!live.isEmpty()) ? live.get(0).digest() : this.jobs.explain(scope, key).digest();
 	}
 
 	public byte[] digestOfHeader(@Nullable String store, String header) {

@@ -22,6 +22,11 @@ import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException
  */
 public record Refusal(int status, String error, String message) {
 
+	/** The response if the node cannot connect to the job database. */
+	public static final Refusal NO_CONNECTION = new Refusal(503, "Service Unavailable",
+			"This node got no database connection. If the database is up, all connections of the node's pool are "
+					+ "probably in use, as by handlers that hang. Use another node, or restart this one.");
+
 	private static final ObjectMapper mapper = JsonMapper.builder().build();
 
 	public static Refusal badRequest(InvalidEndpointRequestException ex) {

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.transaction.OperatorCalls;
 import dev.workhorse.runtime.Workhorse;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,7 +48,8 @@ public final class Router {
 	 */
 	public @Nullable OperationResponseBody answer(Call call) {
 		try {
-			return this.stores.run(call, this::route, this::routeToAll);
+			return OperatorCalls
+				.<@Nullable OperationResponseBody>run(() -> this.stores.run(call, this::route, this::routeToAll));
 		}
 		catch (InvalidRequestException ex) {
 			throw new InvalidEndpointRequestException(String.valueOf(ex.getMessage()), describe(ex), ex);

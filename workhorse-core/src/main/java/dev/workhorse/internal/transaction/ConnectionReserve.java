@@ -1,0 +1,20 @@
+package dev.workhorse.internal.transaction;
+
+import java.sql.Connection;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Spare connections for {@link OperatorCalls}, with the same login and settings as those
+ * of the application's pool. A worker's {@code DataSource} may implement this interface.
+ */
+public interface ConnectionReserve {
+
+	/**
+	 * Take a spare connection if all connections of the application's pool are in use.
+	 * @return the connection, or {@code null} if the caller must use the application's
+	 * pool
+	 */
+	@Nullable Connection takeIfExhausted();
+
+}
