@@ -6,8 +6,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The key is held for a different request. Nothing was written and no SQL failed, so the
- * caller's transaction stays usable: catch it and the other writes commit.
+ * Thrown when the key is already in use for a different request. Nothing was written and
+ * no SQL failed, so the caller's transaction stays usable: if you catch this exception,
+ * your other writes can still commit.
  */
 public class EnqueueIdempotencyConflictException extends WorkhorseException {
 
@@ -17,10 +18,10 @@ public class EnqueueIdempotencyConflictException extends WorkhorseException {
 	/** How the two requests differ. */
 	private final Conflict conflict;
 
-	/** The position of the request in its batch, if it came in one. */
+	/** The position of the request in its batch, or {@code null} for a single request. */
 	private final @Nullable Integer index;
 
-	/** The likely cause and its cure, if one is known. */
+	/** The likely cause of the conflict and how to fix it, if known. */
 	private final @Nullable String advice;
 
 	/**
@@ -36,7 +37,7 @@ public class EnqueueIdempotencyConflictException extends WorkhorseException {
 	 * Create the exception with advice for its message.
 	 * @param conflict the differences between the requests
 	 * @param index the index of the request in its batch, {@code null} outside a batch
-	 * @param advice the likely cause and its cure, {@code null} if none is known
+	 * @param advice the likely cause and how to fix it, {@code null} if none is known
 	 */
 	public EnqueueIdempotencyConflictException(Conflict conflict, @Nullable Integer index, @Nullable String advice) {
 		super(((index != null) ? "Request " + index + " of the batch: " : "") + PrintableText.of(message(conflict))
@@ -55,7 +56,7 @@ public class EnqueueIdempotencyConflictException extends WorkhorseException {
 	}
 
 	/**
-	 * Which request of a batch is in conflict.
+	 * Return the position in its batch of the request that caused the conflict.
 	 * @return the index from 0, or {@code null} outside a batch
 	 */
 	public @Nullable Integer index() {
@@ -63,8 +64,8 @@ public class EnqueueIdempotencyConflictException extends WorkhorseException {
 	}
 
 	/**
-	 * The likely cause and its cure, as the message has them. Log it; its wording may
-	 * change.
+	 * Return the likely cause of the conflict and how to fix it, as included in the
+	 * exception's message. Use the text only for logging, because its wording may change.
 	 * @return the advice, or {@code null} if the requests seem to differ on purpose
 	 */
 	public @Nullable String advice() {
@@ -80,7 +81,8 @@ public class EnqueueIdempotencyConflictException extends WorkhorseException {
 	}
 
 	/**
-	 * The bounded preview of the key.
+	 * A shortened form of the key that is safe to display, see
+	 * {@link EnqueueKey#preview()}.
 	 * @return the preview
 	 */
 	public String keyPreview() {
@@ -132,7 +134,7 @@ public class EnqueueIdempotencyConflictException extends WorkhorseException {
 	 * The differences between two requests with one key.
 	 *
 	 * @param scope the scope of the key
-	 * @param keyPreview the bounded preview of the key
+	 * @param keyPreview a shortened form of the key that is safe to display
 	 * @param keyDigest the first 12 hex characters of the stored hash
 	 * @param keyLength the length of the key in characters
 	 * @param existingJobId the job that holds the key
@@ -145,7 +147,7 @@ public class EnqueueIdempotencyConflictException extends WorkhorseException {
 		/**
 		 * Create a description of the differences.
 		 * @param scope the scope of the key
-		 * @param keyPreview the bounded preview of the key
+		 * @param keyPreview a shortened form of the key that is safe to display
 		 * @param keyDigest the first 12 hex characters of the stored hash
 		 * @param keyLength the length of the key in characters
 		 * @param existingJobId the job that holds the key

@@ -54,9 +54,9 @@ public record EnqueueKey(String scope, String value, @Nullable String owner) {
 	}
 
 	/**
-	 * A preview that is safe to display: bullets for a short one, otherwise its first and
-	 * last characters, never more than a quarter of it and at most six. Control
-	 * characters are escaped.
+	 * Return a shortened form of the key that is safe to display. A short key is shown as
+	 * bullets. A longer key is shown by its first and last characters: at most six, and
+	 * never more than a quarter of the key. Control characters are escaped.
 	 * @return the preview
 	 */
 	public String preview() {

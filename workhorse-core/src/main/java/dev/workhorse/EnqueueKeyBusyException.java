@@ -25,7 +25,8 @@ public class EnqueueKeyBusyException extends WorkhorseException {
 	}
 
 	/**
-	 * Create the exception for a request that would wait for its own thread.
+	 * Create the exception for a key that is held by a transaction which the calling
+	 * thread has suspended. The request would otherwise wait forever.
 	 * @param keys the keys, without the raw values
 	 * @return the exception
 	 */

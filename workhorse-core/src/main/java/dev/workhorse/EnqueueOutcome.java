@@ -1,26 +1,35 @@
 package dev.workhorse;
 
 /**
- * The decision on an enqueue request.
+ * The outcome of an enqueue request.
  */
 public enum EnqueueOutcome implements Labeled {
 
 	/** A new job was created. */
 	ACCEPTED,
 
-	/** The request is a repeat. It gets the original job, and nothing was written. */
+	/**
+	 * The request repeats an earlier request with the same idempotency key. It gets the
+	 * original job, and nothing was written.
+	 */
 	REPLAYED,
 
-	/** A debounced request replaced the one that was waiting; same job. */
+	/**
+	 * A debounced request replaced the previous request of its key, whose job was still
+	 * waiting. The job keeps its id.
+	 */
 	REPLACED,
 
 	/**
-	 * A debounced request came too late, or its key is held in another mode; the reason
-	 * says which.
+	 * A debounced request was dropped, because it came too late or its key is in use in
+	 * another {@link KeyMode}. {@link EnqueueResult#reason()} tells which.
 	 */
 	NON_REPLACEABLE,
 
-	/** A throttled repeat within the window; nothing was written. */
+	/**
+	 * The request repeats a throttled request within its window. It gets the existing
+	 * job, and nothing was written.
+	 */
 	COALESCED
 
 }

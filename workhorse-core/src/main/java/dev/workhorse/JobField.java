@@ -1,7 +1,8 @@
 package dev.workhorse;
 
 /**
- * The fields in which requests can differ, in the order of hashing.
+ * The fields of a request that are compared to tell a repeat from a conflict. The
+ * constants are declared in the order in which the fields are hashed.
  */
 public enum JobField {
 
@@ -17,10 +18,10 @@ public enum JobField {
 	/** How long one attempt may take. */
 	EXECUTION_TIMEOUT("executionTimeout"),
 
-	/** The number of attempts. */
+	/** The maximum number of attempts. */
 	MAX_ATTEMPTS("maxAttempts"),
 
-	/** The mode of the key. */
+	/** How the key is used: for idempotency, debounce or throttle. */
 	MODE("mode"),
 
 	/** The payload of the handler. */
@@ -38,16 +39,16 @@ public enum JobField {
 	/** The requested run time. */
 	RUN_AT("runAt"),
 
-	/** The labels. */
+	/** The tags of the job. */
 	TAGS("tags"),
 
-	/** How long an idempotency key is held. */
+	/** The time to live of an idempotency key. */
 	TTL("ttl"),
 
 	/** The job type. */
 	TYPE("type"),
 
-	/** How long a throttled or debounced key is held. */
+	/** The length of a throttle or debounce window. */
 	WINDOW("window"),
 
 	/** The jobs that must succeed first. */
@@ -66,7 +67,7 @@ public enum JobField {
 	}
 
 	/**
-	 * The name that is shown in a conflict and stored.
+	 * The name of the field as it is stored, and as a conflict reports it.
 	 * @return the name
 	 */
 	public String label() {

@@ -3,9 +3,9 @@ package dev.workhorse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call has no job store that this node serves: no store is current, the store is
- * unknown or unavailable, or the connection leads to another database. The call has
- * changed nothing.
+ * Thrown when a call cannot be routed to a job store that this node serves: no store is
+ * current, the store is unknown or unavailable, or the connection goes to another
+ * database. The call has changed nothing.
  */
 public final class JobStoreException extends WorkhorseException {
 

@@ -32,17 +32,20 @@ public @interface JobType {
 	String ttl() default "";
 
 	/**
-	 * The queue of jobs whose request names none, 1 to 256 UTF-8 bytes, or a placeholder.
-	 * A node that has the handler works on this queue, unless its concurrency there is 0.
-	 * Stored keys still answer their repeats after you add or change it.
+	 * The queue for jobs whose request does not name one: 1 to 256 UTF-8 bytes, or a
+	 * placeholder. A node that has the handler processes this queue, unless its
+	 * concurrency for the queue is 0. Repeats of earlier requests are still recognized
+	 * after you add or change the queue.
 	 * <p>
-	 * It also applies to children, groups, recurring jobs, listeners and subscribers, but
-	 * not to a {@code Subscription} that you build yourself. A listener's {@code queue =
-	 * "default"} counts as not set. Share the payload's class with all callers: with
-	 * another class, a node without the handler puts the job into {@code default}.
+	 * The queue also applies to children, groups, recurring jobs, listeners and
+	 * subscribers, but not to a {@code Subscription} that you build yourself. A
+	 * listener's {@code queue = "default"} counts as not set. Share the payload's class
+	 * with all callers: if a caller uses another class and its node lacks the handler,
+	 * the job goes into {@code default}.
 	 * <p>
-	 * Do not repeat the queue in the options of {@code Conductor}. There it is part of
-	 * the key, so calls with and without it do not replace each other.
+	 * Do not repeat the queue in the options of {@code Conductor}. A queue that is named
+	 * in those options is part of the key, so calls with and without the option do not
+	 * replace each other.
 	 * @return the queue; empty means {@code default}
 	 */
 	String queue() default "";

@@ -1,17 +1,17 @@
 package dev.workhorse;
 
 /**
- * How a key is bound to the job that holds it.
+ * How a key treats repeated requests.
  */
 public enum KeyMode implements Labeled {
 
 	/** Repeats return the original job until the ttl expires. */
 	IDEMPOTENCY,
 
-	/** The key gathers requests into one job until its window is over. */
+	/** All requests within a window are collapsed into one job. */
 	DEBOUNCE,
 
-	/** The key lets one request through in each window. */
+	/** One request is accepted in each window. */
 	THROTTLE
 
 }

@@ -5,15 +5,17 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The call in which a client sent an idempotency key, such as an HTTP request. The Spring
- * Boot starter provides it for the {@code Idempotency-Key} header.
+ * Describes the client call, such as an HTTP request, that supplied an idempotency key.
+ * The Spring Boot starter provides an implementation for the {@code Idempotency-Key}
+ * header.
  */
 public interface KeyOrigin {
 
 	/**
-	 * Return what the client addressed apart from the payload, such as the values in a
-	 * path. The same key for another resource is a conflict in the field
-	 * {@code resource}. Only a hash is stored.
+	 * Return the resource that the client addressed, such as the path variables of an
+	 * HTTP request, which are not part of the payload. Reusing the key for another
+	 * resource is a conflict in the field {@code resource}. Only a hash of the resource
+	 * is stored.
 	 * @return the resource, or {@code null} to match any
 	 */
 	default @Nullable String resource() {
@@ -21,8 +23,8 @@ public interface KeyOrigin {
 	}
 
 	/**
-	 * Return how long to wait for another transaction that has the key, unless a key wait
-	 * is configured.
+	 * Return how long to wait for another open transaction that uses the same key. A
+	 * configured {@code workhorse.enqueue.key-wait} takes precedence.
 	 * @return 1 ms or more, or {@code null} for the default
 	 */
 	default @Nullable Duration keyWait() {

@@ -12,7 +12,7 @@ public sealed interface KeyUse permits Idempotency, Throttle, Debounce {
 	EnqueueKey key();
 
 	/**
-	 * How the key is bound to the job that holds it.
+	 * How the key treats repeated requests.
 	 * @return the mode
 	 */
 	KeyMode mode();

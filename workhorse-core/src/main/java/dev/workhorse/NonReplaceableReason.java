@@ -8,10 +8,10 @@ public enum NonReplaceableReason implements Labeled {
 	/** The window is open, but the job has started, waits for a retry or has ended. */
 	NOT_PENDING,
 
-	/** The window is over, and the job is about to start; a second is not created. */
+	/** The window is over, and the job is about to start. No second job is created. */
 	WINDOW_ELAPSED_PENDING,
 
-	/** The key is held in another mode. */
+	/** The key is in use in another {@link KeyMode}, such as idempotency. */
 	INCOMPATIBLE_KEY_MODE
 
 }

@@ -32,18 +32,30 @@ public final class PayloadType {
 
 	private final @Nullable Duration ttl;
 
-	/** The ttl as written, if it contains a placeholder or an expression. */
+	/**
+	 * The unresolved text of the annotation's ttl if it contains a placeholder or an
+	 * expression, otherwise {@code null}.
+	 */
 	private final @Nullable String configuredTtl;
 
-	/** The queue as written, which may contain a placeholder or an expression. */
+	/**
+	 * The unresolved text of the annotation's queue, which may contain a placeholder or
+	 * an expression.
+	 */
 	private final String queue;
 
-	/** The most specific types that have a {@link JobType}; several may disagree. */
+	/**
+	 * The most specific types in the hierarchy that are annotated with {@link JobType}.
+	 * If there are several, their annotations may disagree.
+	 */
 	private final List<Class<?>> declaringTypes;
 
 	private final PayloadKey key;
 
-	/** For a proxy, the key in its own fields, which earlier releases read. */
+	/**
+	 * If the class is a proxy, reads the key from the proxy's own fields, as earlier
+	 * releases did. Otherwise {@code null}.
+	 */
 	private final @Nullable PayloadKey earlierKey;
 
 	private PayloadType(Class<?> type) {
@@ -95,7 +107,7 @@ public final class PayloadType {
 	 * Inspect a payload class. The result is cached.
 	 * @param type the class
 	 * @return its job type and key definition
-	 * @throws InvalidRequestException if it cannot be used as it is annotated
+	 * @throws InvalidRequestException if the annotations of the class are invalid
 	 */
 	public static PayloadType of(Class<?> type) {
 		return TYPES.get(type);
@@ -150,7 +162,7 @@ public final class PayloadType {
 	}
 
 	/**
-	 * The job type of a payload that is enqueued without one.
+	 * Return the job type for a request that does not name one itself.
 	 * @return the type
 	 * @throws InvalidRequestException if the class names none
 	 */
@@ -175,8 +187,9 @@ public final class PayloadType {
 			return null;
 		}
 		Idempotency idempotency = Idempotency.key(key).scope(type);
-		// An inherited ttl acts as a default. As a given one, it would conflict with the
-		// requests of earlier releases, which ignored it.
+		// Only a ttl that the class itself declares becomes part of the request; an
+		// inherited ttl acts as a default. Earlier releases ignored an inherited ttl, so
+		// including it would turn repeats of their requests into conflicts.
 		return (this.ttl != null && this.declaringTypes.contains(this.type)) ? idempotency.ttl(this.ttl) : idempotency;
 	}
 
@@ -192,10 +205,11 @@ public final class PayloadType {
 	}
 
 	/**
-	 * The key that earlier releases read from a payload that is a proxy.
+	 * Return the key that earlier releases computed for a payload that is a proxy. Those
+	 * releases read the proxy's own fields instead of calling its getters.
 	 * @param key the current key of the payload
 	 * @param payload an instance of the class
-	 * @return the key, {@code null} if they read the same one or none
+	 * @return the key, {@code null} if those releases computed the same key or none
 	 */
 	public @Nullable EnqueueKey earlierKey(EnqueueKey key, Object payload) {
 		try {
@@ -204,7 +218,8 @@ public final class PayloadType {
 					: null;
 		}
 		catch (InvalidRequestException ex) {
-			// they refused the payload, so they stored no key
+			// Earlier releases refused this payload, so they cannot have stored a key for
+			// it.
 			return null;
 		}
 	}

@@ -8,7 +8,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Adds prerequisites to options, within their bounds.
+ * Adds the ids of prerequisite jobs to job options, and validates the ids and their
+ * number.
  */
 final class PrerequisiteIds {
 

@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 public final class PrintableText {
 
 	/**
-	 * Controls, the separators of lines and paragraphs, and what turns the direction of
-	 * text.
+	 * Matches control characters, Unicode line and paragraph separators, and the
+	 * characters that change the direction of text.
 	 */
 	private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\x{2028}-\\x{202E}\\x{2066}-\\x{2069}]");
 

@@ -90,7 +90,7 @@ public sealed interface RetryPolicy {
 	String text();
 
 	/**
-	 * About n⁴ + 15 seconds.
+	 * Waits about n⁴ + 15 seconds after the n-th failure.
 	 */
 	record Polynomial() implements RetryPolicy {
 
@@ -138,7 +138,7 @@ public sealed interface RetryPolicy {
 	}
 
 	/**
-	 * A random delay below a doubling limit.
+	 * Waits a random time below a limit that doubles with every failure.
 	 *
 	 * @param initial the limit after the first failure
 	 * @param max the highest limit

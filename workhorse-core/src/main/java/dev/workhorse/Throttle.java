@@ -3,10 +3,10 @@ package dev.workhorse;
 import java.time.Duration;
 
 /**
- * Let one request through in each window: until the window is over, an equivalent request
- * is coalesced into the job of the first, regardless of that job's state, and a different
- * one is refused with an {@link EnqueueIdempotencyConflictException}. Limits acceptance,
- * not how often jobs run.
+ * Accepts one request per key in each window. Until the window is over, an equivalent
+ * request gets the job of the first request, whatever that job's state. A different
+ * request is refused with an {@link EnqueueIdempotencyConflictException}. A throttle
+ * limits how often requests are accepted, not how often jobs run.
  *
  * @param key the key with its scope
  * @param window the length of the window

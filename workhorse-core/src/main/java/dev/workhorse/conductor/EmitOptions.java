@@ -20,10 +20,11 @@ public record EmitOptions(@Nullable EnqueueKey dedupeKey) {
 	}
 
 	/**
-	 * Options for an event that is emitted once for each key: a repeat emits nothing and
-	 * gets the id of the first, while that is being dispatched and for at least
-	 * {@code workhorse.events.dedupe-retention} after.
-	 * @param key the key, 1 to 512 UTF-8 bytes, one namespace for each event name
+	 * Options for an event that is emitted only once for each key. A repeat emits nothing
+	 * and returns the id of the first event. The key is remembered while the first event
+	 * is being dispatched, and for at least {@code workhorse.events.dedupe-retention}
+	 * afterwards.
+	 * @param key the key, 1 to 512 UTF-8 bytes; each event name has its own keys
 	 * @return the options
 	 */
 	public static EmitOptions dedupeKey(String key) {

@@ -3,12 +3,13 @@ package dev.workhorse.conductor;
 import dev.workhorse.Labeled;
 
 /**
- * The decision on an invoke.
+ * The outcome of a call to {@link Conductor#invokeWithResult}.
  */
 public enum InvokeOutcome implements Labeled {
 
 	/**
-	 * A new execution was created. If another of its key has started, it runs after that.
+	 * A new execution was created. If another execution with the same key has started,
+	 * the new one runs after it.
 	 */
 	CREATED,
 
@@ -16,15 +17,21 @@ public enum InvokeOutcome implements Labeled {
 	UPDATED,
 
 	/**
-	 * The execution was running, or waiting for another attempt. It has failed, and a new
-	 * one holds its key.
+	 * The key's previous execution was running or waiting for a retry. That execution has
+	 * now failed as superseded, and a new execution has taken over the key.
 	 */
 	SUPERSEDED,
 
-	/** The execution has finished; only its stored payload changed and nothing runs. */
+	/**
+	 * The key's execution had already finished. Only its stored payload was changed, and
+	 * nothing runs.
+	 */
 	RETAINED,
 
-	/** A throttled invoke came while the execution of its slot was pending or running. */
+	/**
+	 * The invoke was dropped by a throttle, because the execution of its time slot was
+	 * still pending or running.
+	 */
 	THROTTLED
 
 }

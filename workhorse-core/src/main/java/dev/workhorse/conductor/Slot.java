@@ -5,17 +5,17 @@ import java.time.Duration;
 import dev.workhorse.Bounds;
 
 /**
- * The fixed time slots an invoke belongs to: each begins at a multiple of its length
- * counted from 1970-01-01T00:00:00Z by the database's clock. Slots of different lengths
- * are independent.
+ * The fixed time slots by which {@link Conductor} throttles or debounces requests. Each
+ * slot begins at a multiple of its length counted from 1970-01-01T00:00:00Z by the
+ * database's clock. Slots of different lengths are independent.
  *
- * @param use what a slot is used for
+ * @param use whether the slots throttle or debounce
  * @param length the length, 1 second to 365 days in whole seconds
  */
 public record Slot(Use use, Duration length) {
 
 	/**
-	 * Create a slot.
+	 * Create a definition of fixed time slots.
 	 * @param use what the slot is used for
 	 * @param length 1 second to 365 days in whole seconds
 	 * @throws dev.workhorse.InvalidRequestException if the length is out of bounds
@@ -25,14 +25,17 @@ public record Slot(Use use, Duration length) {
 	}
 
 	/**
-	 * The use of a slot.
+	 * Whether time slots throttle or debounce requests.
 	 */
 	public enum Use {
 
-		/** The first invoke in a slot runs, later ones are dropped. */
+		/**
+		 * The first request in a time slot runs, and later requests in that slot are
+		 * dropped.
+		 */
 		THROTTLE,
 
-		/** The last invoke in a slot runs, at the start of the next one. */
+		/** The last request in a time slot runs, when the next slot begins. */
 		DEBOUNCE
 
 	}

@@ -7,7 +7,8 @@ import dev.workhorse.InvalidRequestException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A batch handler, and how its jobs are gathered.
+ * A batch handler with its settings: the maximum batch size, and how long due jobs wait
+ * for a batch to fill.
  *
  * @see HandlerDefinition#batching()
  */
@@ -59,7 +60,8 @@ public final class Batching {
 	}
 
 	/**
-	 * Stands in for the handler of single jobs, which every definition has.
+	 * A placeholder for the single-job {@link Handler} that every
+	 * {@link HandlerDefinition} must have. It throws if it is called.
 	 *
 	 * @param handler the batch handler
 	 */

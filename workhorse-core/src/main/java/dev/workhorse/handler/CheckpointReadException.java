@@ -4,7 +4,8 @@ import dev.workhorse.PrintableText;
 import dev.workhorse.WorkhorseException;
 
 /**
- * A stored value can no longer be read as the type a handler asks for.
+ * Thrown when a stored value, such as a checkpoint, can no longer be read as the type
+ * that the handler asks for.
  */
 public class CheckpointReadException extends WorkhorseException {
 

@@ -7,10 +7,11 @@ import dev.workhorse.WorkhorseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A child did not succeed, or its result was erased. Thrown again by every later attempt.
+ * Thrown to a handler that awaits a child job which did not succeed, or whose result was
+ * erased. Every later attempt gets the same exception.
  * <p>
  * {@code awaitAll} waits for all children, and adds further failures as suppressed
- * exceptions. A child that only missed the wait's timeout continues.
+ * exceptions. A child is not stopped when a wait for it times out.
  */
 public class ChildFailedException extends WorkhorseException {
 

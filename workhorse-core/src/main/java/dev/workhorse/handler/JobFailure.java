@@ -11,15 +11,17 @@ import org.jspecify.annotations.Nullable;
  * until the handler returns. Do not implement this interface: later versions may add
  * methods.
  * <p>
- * The failure job has the queue, priority, concurrency key, tags and context of its dead
- * letter, and joins the end of an ordered key. It does not wait for live children, or for
- * a handler that ignores its timeout. A batch gets one for each failed item. If the
- * payload may be unreadable, take a {@code JsonNode} or no payload.
+ * The failure job, which runs the failure handler, has the queue, priority, concurrency
+ * key, tags and context of its dead letter. In an ordered queue, it goes behind the other
+ * jobs of its concurrency key. It does not wait for unfinished children of the dead
+ * letter, or for a handler that keeps running after its timeout. Each failed item of a
+ * batch gets its own failure job. If the payload may be unreadable, take a
+ * {@code JsonNode} or no payload.
  * <p>
  * Dismissing the dead letter does not stop its failure job, and a dismissed failure job
- * never runs again. While that job has failed, a bulk retry takes only it. A parent
- * cannot be retried if it needs a compensated child, nor can the child of a compensated
- * parent.
+ * never runs again. If the failure job has itself failed, a bulk retry retries only the
+ * failure job, and not the dead letter. You cannot retry a parent that needs a
+ * {@linkplain #compensated() compensated} child, or the child of a compensated parent.
  */
 public interface JobFailure {
 
@@ -51,10 +53,11 @@ public interface JobFailure {
 	int attempts();
 
 	/**
-	 * The steps that the job has finished: its effects, checkpoints and the waits that
-	 * received an event or signal, in the order in which it reached them, then the
-	 * children that have succeeded. A step whose work threw or lost its node is not among
-	 * them, although it may have had an effect.
+	 * Return the names of the steps that the job has finished. First come its effects,
+	 * checkpoints and the waits that received an event or signal, in the order in which
+	 * the job reached them. Then come the children that have succeeded. A step is not
+	 * listed if its work threw or its node died, although that work may have had an
+	 * effect.
 	 * @return their names
 	 */
 	List<String> steps();
@@ -70,12 +73,13 @@ public interface JobFailure {
 	<T> Optional<T> step(String name, Class<T> type);
 
 	/**
-	 * Record that steps were undone. From then on the dead letter can only start over,
-	 * because a retry would treat them as done. Joins any transaction on the job store's
-	 * {@code DataSource}, including that of a transactional handler. If the handler takes
-	 * an {@linkplain JobContext#effect(String, Class, java.util.concurrent.Callable)
-	 * effect}, the mark is stored at once instead, so no rollback, timeout or crash takes
-	 * it back. Repeating the call changes nothing.
+	 * Record that this failure handler has undone steps of the dead letter. From then on
+	 * the dead letter can only be redriven as a new job, because a retry would treat
+	 * those steps as done. Joins any transaction on the job store's {@code DataSource},
+	 * including that of a transactional handler. If the handler takes an
+	 * {@linkplain JobContext#effect(String, Class, java.util.concurrent.Callable)
+	 * effect}, the compensated flag is stored at once instead, so that no rollback,
+	 * timeout or crash can lose it. Repeating the call changes nothing.
 	 * @throws LeaseLostException if the attempt has lost its lease
 	 */
 	void compensated();

@@ -18,7 +18,8 @@ public interface JobItem<P extends @Nullable Object> {
 	P payload();
 
 	/**
-	 * Return the attempt of this job. Its steps cannot sleep or wait.
+	 * Return the context of this job's attempt. In a batch, you cannot use it to sleep or
+	 * wait.
 	 * @return the context
 	 */
 	JobContext context();

@@ -5,12 +5,16 @@ package dev.workhorse.handler;
  */
 public enum KeepLog {
 
-	/** Only with the error of a failed attempt. Other attempts write nothing. */
+	/**
+	 * Store the lines only with the error of a failed attempt. Other attempts store no
+	 * lines.
+	 */
 	ON_FAILURE,
 
 	/**
-	 * Also twice a second while the handler runs, and when it returns or waits. The job
-	 * keeps the lines of the latest run that has logged any.
+	 * Store the lines on failure, twice a second while the handler runs, and when the
+	 * handler returns or waits. The job keeps the lines of the latest run that has logged
+	 * any.
 	 */
 	ALWAYS
 

@@ -4,8 +4,8 @@ import dev.workhorse.PrintableText;
 import dev.workhorse.WorkhorseException;
 
 /**
- * A step or an event of an attempt was refused because the attempt has lost its lease, or
- * its execution was superseded. Another attempt has taken over, so the handler should
+ * Thrown when a handler takes a step or emits an event after its attempt has lost its
+ * lease, or its job was superseded. Another attempt has taken over, so the handler should
  * end.
  */
 public class LeaseLostException extends WorkhorseException {

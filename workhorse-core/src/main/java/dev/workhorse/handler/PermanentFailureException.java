@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown by a handler to fail its job now: no attempt follows, whatever the retry policy
- * says. It also counts as a cause of the exception that the handler throws.
+ * says. It has the same effect if it is a cause of the exception that the handler throws.
  * <p>
  * In contrast, {@code noRetryFor} matches only the exception that the handler throws, or
  * the one inside the wrapper that a future or reflection adds. A job without a

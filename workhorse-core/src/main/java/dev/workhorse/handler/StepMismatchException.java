@@ -4,8 +4,9 @@ import dev.workhorse.PrintableText;
 import dev.workhorse.WorkhorseException;
 
 /**
- * Thrown when a handler's steps do not match the stored ones: it reused a name for a
- * different kind of step, or for every wait of a loop.
+ * Thrown when a handler's steps do not match the stored ones: the handler reused a name
+ * for a different kind of step, or used the same name for a wait in every round of a
+ * loop.
  */
 public class StepMismatchException extends WorkhorseException {
 

@@ -143,7 +143,7 @@ public record Subscription(String event, String queue, Map<String, String> filte
 			}
 		}
 		catch (JacksonException ex) {
-			// said below, with the place
+			// Reported below, together with the pointer.
 		}
 		throw new InvalidRequestException("filter",
 				"JSON values such as 'EUR' in quotes, 1 or true (at %s)".formatted(pointer), json);

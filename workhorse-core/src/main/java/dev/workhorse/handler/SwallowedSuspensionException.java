@@ -5,8 +5,8 @@ import dev.workhorse.WorkhorseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A handler caught the {@link SuspendExecution} of a step and continued. The job fails
- * without a retry.
+ * Fails a job whose handler caught the {@link SuspendExecution} of a step and continued.
+ * The job is not retried.
  */
 public class SwallowedSuspensionException extends WorkhorseException {
 

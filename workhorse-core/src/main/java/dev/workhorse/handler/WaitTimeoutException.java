@@ -4,7 +4,8 @@ import dev.workhorse.PrintableText;
 import dev.workhorse.WorkhorseException;
 
 /**
- * A wait of a handler has timed out. Thrown again by every later attempt.
+ * Thrown to a handler when its wait for a child, event or signal has timed out. Every
+ * later attempt gets the same exception.
  */
 public class WaitTimeoutException extends WorkhorseException {
 

@@ -22,12 +22,12 @@ public enum AttemptOutcome implements Labeled {
 	/** The handler failed, and another attempt follows. */
 	RETRIED,
 
-	/** The handler waits, and the attempt continues later. */
+	/** The handler has started to sleep or wait, and the attempt continues later. */
 	SUSPENDED,
 
 	/**
-	 * The job was released to run again: on another node, or later because it was
-	 * {@linkplain WorkhorseListener#onPostponement postponed}.
+	 * The job was put back into its queue to run again: on another node, or later because
+	 * it was {@linkplain WorkhorseListener#onPostponement postponed}.
 	 */
 	RELEASED
 

@@ -8,7 +8,8 @@ import dev.workhorse.observation.WorkhorseListener.EmitDecided;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call that emits an event, as an interceptor sees it. Belongs to the calling thread.
+ * Describes one call that emits an event, for a {@link WorkhorseInterceptor}. Use an
+ * instance only on the calling thread.
  */
 public final class EmitCall {
 
@@ -35,8 +36,9 @@ public final class EmitCall {
 	}
 
 	/**
-	 * Store fields with the event and its jobs, besides those of other interceptors. Each
-	 * attempt gets them back. Call this before proceeding.
+	 * Add fields to store with the event and its jobs, in addition to the fields of other
+	 * interceptors. {@link WorkhorseInterceptor#aroundAttempt} receives them for each
+	 * attempt. Call this before proceeding.
 	 * @param traceContext the fields, such as {@code traceparent}
 	 */
 	public void traceContext(Map<String, String> traceContext) {
@@ -60,7 +62,8 @@ public final class EmitCall {
 	}
 
 	/**
-	 * The decision, which is not committed yet if the caller has a transaction.
+	 * The outcome of the call, which is not committed yet if the caller has a
+	 * transaction.
 	 * @return the decision; {@code null} before the call has proceeded, or if it failed
 	 */
 	public @Nullable EmitDecided decision() {

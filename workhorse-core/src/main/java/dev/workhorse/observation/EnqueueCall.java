@@ -8,8 +8,8 @@ import java.util.Map;
 import dev.workhorse.observation.WorkhorseListener.EnqueueDecided;
 
 /**
- * One call that enqueues or invokes, as an interceptor sees it. Belongs to the calling
- * thread.
+ * Describes one call that enqueues or invokes jobs, for a {@link WorkhorseInterceptor}.
+ * Use an instance only on the calling thread.
  */
 public final class EnqueueCall {
 
@@ -36,7 +36,7 @@ public final class EnqueueCall {
 	}
 
 	/**
-	 * The queue of its first request.
+	 * The queue of the call's first request.
 	 * @return the queue
 	 */
 	public String queue() {
@@ -44,7 +44,7 @@ public final class EnqueueCall {
 	}
 
 	/**
-	 * The job type of its first request.
+	 * The job type of the call's first request.
 	 * @return the type
 	 */
 	public String type() {
@@ -52,7 +52,7 @@ public final class EnqueueCall {
 	}
 
 	/**
-	 * How many requests it makes.
+	 * The number of requests in the call.
 	 * @return the number of requests
 	 */
 	public int requests() {
@@ -60,8 +60,9 @@ public final class EnqueueCall {
 	}
 
 	/**
-	 * Store fields with the jobs, besides those of other interceptors. Each attempt gets
-	 * them back. Call this before proceeding.
+	 * Add fields to store with the jobs, in addition to the fields of other interceptors.
+	 * {@link WorkhorseInterceptor#aroundAttempt} receives them for each attempt. Call
+	 * this before proceeding.
 	 * @param traceContext the fields, such as {@code traceparent}
 	 */
 	public void traceContext(Map<String, String> traceContext) {
@@ -85,7 +86,8 @@ public final class EnqueueCall {
 	}
 
 	/**
-	 * The decisions, which are not committed yet if the caller has a transaction.
+	 * The outcomes of the call's requests, which are not committed yet if the caller has
+	 * a transaction.
 	 * @return one for each request, in their order; none before the call has proceeded,
 	 * or if it failed
 	 */

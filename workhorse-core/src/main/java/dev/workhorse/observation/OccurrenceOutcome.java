@@ -3,7 +3,7 @@ package dev.workhorse.observation;
 import dev.workhorse.Labeled;
 
 /**
- * The decision on an occurrence of a recurring job that was due.
+ * The outcome of a planned run of a recurring job, once that run has become due.
  */
 public enum OccurrenceOutcome implements Labeled {
 
@@ -13,10 +13,10 @@ public enum OccurrenceOutcome implements Labeled {
 	/** One job covers all occurrences that were missed while no node was running. */
 	CAUGHT_UP,
 
-	/** The previous job was still running. */
+	/** The occurrence was skipped, because the previous job was still running. */
 	SKIPPED,
 
-	/** No node was running when it was due, and catching up is disabled. */
+	/** No node was running when the occurrence was due, and catching up is disabled. */
 	MISSED,
 
 	/** The next run time could not be computed, so the recurring job is paused. */

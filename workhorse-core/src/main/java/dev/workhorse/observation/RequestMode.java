@@ -3,11 +3,11 @@ package dev.workhorse.observation;
 import dev.workhorse.Labeled;
 
 /**
- * How a request that enqueues or invokes uses its key.
+ * How an enqueue or invoke request uses its key.
  */
 public enum RequestMode implements Labeled {
 
-	/** Without a key. */
+	/** The request has no key. */
 	NONE,
 
 	/** {@code Queue}: repeats get the original job. */
@@ -25,10 +25,10 @@ public enum RequestMode implements Labeled {
 	/** {@code Conductor}: the last request for a key always runs. */
 	LATEST,
 
-	/** {@code Conductor}: one request runs in each slot. */
+	/** {@code Conductor}: one request runs in each fixed time slot. */
 	THROTTLE_SLOT,
 
-	/** {@code Conductor}: the requests of a slot become one execution. */
+	/** {@code Conductor}: the requests of a fixed time slot become one execution. */
 	DEBOUNCE_SLOT
 
 }

@@ -3,7 +3,7 @@ package dev.workhorse.observation;
 import dev.workhorse.Labeled;
 
 /**
- * The decision on a request that enqueues, invokes or emits.
+ * The outcome of an enqueue, invoke or emit request.
  */
 public enum RequestOutcome implements Labeled {
 
@@ -17,7 +17,7 @@ public enum RequestOutcome implements Labeled {
 	REPLACED,
 
 	/**
-	 * {@code Queue}: a debounced request came too late, or its key is held in another
+	 * {@code Queue}: a debounced request came too late, or its key is in use in another
 	 * mode.
 	 */
 	NON_REPLACEABLE,
@@ -26,8 +26,8 @@ public enum RequestOutcome implements Labeled {
 	COALESCED,
 
 	/**
-	 * {@code Queue}: the key is held for a different request, and the caller got an
-	 * exception.
+	 * {@code Queue}: the key is already in use for a different request, and the caller
+	 * got an exception.
 	 */
 	CONFLICT,
 
@@ -40,16 +40,19 @@ public enum RequestOutcome implements Labeled {
 	/** {@code Conductor}: a new execution replaced a started one. */
 	SUPERSEDED,
 
-	/** {@code Conductor}: the execution had finished, and nothing runs. */
+	/** {@code Conductor}: the key's execution had already finished, and nothing runs. */
 	RETAINED,
 
-	/** {@code Conductor}: the slot was taken, and the request was dropped. */
+	/**
+	 * {@code Conductor}: the request was dropped, because its time slot already had an
+	 * execution.
+	 */
 	THROTTLED,
 
 	/** An event was emitted. */
 	EMITTED,
 
-	/** An event was not emitted again, as an earlier one holds its key. */
+	/** An event was not emitted, because an earlier event has the same dedupe key. */
 	REPEATED
 
 }

@@ -8,8 +8,9 @@ import java.util.function.Supplier;
 import dev.workhorse.handler.JobContext;
 
 /**
- * Wraps attempts and calls that enqueue, invoke or emit, for example to trace them. An
- * exception from an interceptor reaches the caller or fails the attempt.
+ * Intercepts job attempts, and the calls that enqueue jobs, invoke tasks or emit events,
+ * for example to trace them. An exception from an interceptor reaches the caller or fails
+ * the attempt.
  * <p>
  * As a bean, an interceptor is created before Workhorse. Inject beans that need Workhorse
  * with {@code @Lazy}, or the start fails with a dependency cycle.
@@ -28,7 +29,8 @@ public interface WorkhorseInterceptor {
 	}
 
 	/**
-	 * Wraps a call that emits an event. Its jobs are created later.
+	 * Wraps a call that emits an event. The subscribers' jobs are created later, outside
+	 * this call.
 	 * @param call the intercepted call
 	 * @param proceed performs the call; invoke it once
 	 * @param <T> the type of the result

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The count and the progress of a prepared {@link BulkAction}. Do not implement this
- * interface: later versions may add methods.
+ * The number of jobs that a prepared {@link BulkAction} has selected, and its progress.
+ * Do not implement this interface: later versions may add methods.
  */
 public interface BulkProgress {
 
 	/**
-	 * Identifies the prepared action on all nodes, for a day.
+	 * The id of the prepared action, which is valid on all nodes for a day.
 	 * @return the id
 	 */
 	UUID id();
@@ -22,23 +22,26 @@ public interface BulkProgress {
 	BulkAction.Kind kind();
 
 	/**
-	 * How many jobs were selected. No job joins them later.
+	 * How many jobs were selected when the action was prepared. Jobs that match later are
+	 * not added.
 	 * @return the count
 	 */
 	long total();
 
 	/**
-	 * How many other jobs were bound to the selected ones at the time of the count:
-	 * children and dependents that end with them, or relatives that are retried or erased
-	 * with them.
+	 * How many related jobs the action also affects, counted when it was prepared:
+	 * children and dependents that end with the selected jobs, or relatives that are
+	 * retried or erased with them.
 	 * @return the count
 	 */
 	long relatives();
 
 	/**
-	 * Return what else the action will start or end, except the next job of an ordered
-	 * key. If other jobs end before you proceed, it may start or end more. To ask about
-	 * one job, prepare an action with {@link JobSearch#among}, and discard it.
+	 * Preview the side effects: the other jobs that the action will start or end. The
+	 * next job of a concurrency key in an ordered queue is not included. If other jobs
+	 * end before you proceed, the action may start or end more. To preview the effects
+	 * for one job, prepare an action with {@link JobSearch#among}, and then discard the
+	 * action.
 	 * @return the consequences if the action was just prepared, and otherwise an empty
 	 * list
 	 */
@@ -53,8 +56,8 @@ public interface BulkProgress {
 	long applied();
 
 	/**
-	 * How many of the {@linkplain #applied() applied} jobs a cancellation has only asked
-	 * to stop, because they were running. They may still succeed.
+	 * How many of the {@linkplain #applied() applied} jobs were running, so that a
+	 * cancellation could only ask them to stop. These jobs may still succeed.
 	 * @return the count; 0 for other actions
 	 */
 	default long askedToStop() {
@@ -63,8 +66,9 @@ public interface BulkProgress {
 
 	/**
 	 * How many of the selected jobs were left alone, because they were replaced or the
-	 * action no longer applied to them. A purge also counts jobs here that a node had
-	 * claimed ahead, which that node removes unless they have begun.
+	 * action no longer applied to them. For a purge, the count includes jobs that a node
+	 * had already claimed ahead of running them. That node removes those jobs unless they
+	 * have started.
 	 * @return the count
 	 */
 	long skipped();
@@ -83,7 +87,8 @@ public interface BulkProgress {
 
 	/**
 	 * Name the recurring jobs that an erasure leaves in place: those that match its
-	 * search, and those that made its jobs. Remove them, or they store the data again.
+	 * search, and those that created the erased jobs. Remove these recurring jobs, or
+	 * they will store the data again.
 	 * @return the first 100 names from {@link Jobs#erase} or from preparing an erasure,
 	 * and otherwise none
 	 */
@@ -92,9 +97,9 @@ public interface BulkProgress {
 	}
 
 	/**
-	 * Count the jobs that may have the text of an erasure, and that keep their data, such
-	 * as those of {@code customer:77-2} for {@code customer:77}, or those with a name
-	 * inside Chinese text.
+	 * Count the jobs that an erasure does not erase, although they may contain its search
+	 * text. Examples are the jobs of {@code customer:77-2} in a search for
+	 * {@code customer:77}, and jobs with the searched name inside Chinese text.
 	 * @return the count from {@link Jobs#erase} or from preparing an erasure, and
 	 * otherwise 0
 	 */
@@ -103,8 +108,8 @@ public interface BulkProgress {
 	}
 
 	/**
-	 * Name the {@link #lookalikes()}. Check them, and erase the person's with
-	 * {@link JobSearch#among}.
+	 * Return the ids of the {@link #lookalikes()}. Check these jobs, and use
+	 * {@link JobSearch#among} to erase those that belong to the person.
 	 * @return the newest 100 ids from {@link Jobs#erase} or from preparing an erasure,
 	 * and otherwise none
 	 */
@@ -113,8 +118,8 @@ public interface BulkProgress {
 	}
 
 	/**
-	 * List the keys under which requests store nothing after an erasure. Free those that
-	 * other people's requests share.
+	 * List the keys that the erased jobs keep. After the erasure, a request with one of
+	 * these keys stores nothing. Release any key that other people's requests also use.
 	 * @return the first 100 keys from {@link Jobs#erase} or from preparing an erasure,
 	 * with idempotency keys last, and otherwise none
 	 */

@@ -16,25 +16,25 @@ public interface ChildJob {
 	UUID id();
 
 	/**
-	 * Return the name that the parent gave it.
+	 * Return the name that the parent gave the child.
 	 * @return the step name
 	 */
 	String name();
 
 	/**
-	 * Return its state.
+	 * Return the state of the child.
 	 * @return the state
 	 */
 	JobState state();
 
 	/**
-	 * Return the class of the exception that it failed with.
+	 * Return the class of the exception that the child failed with.
 	 * @return the class name, or {@code null}
 	 */
 	@Nullable String errorType();
 
 	/**
-	 * Return the message of that exception.
+	 * Return the message of the exception that the child failed with.
 	 * @return the message, or {@code null}
 	 */
 	@Nullable String errorMessage();

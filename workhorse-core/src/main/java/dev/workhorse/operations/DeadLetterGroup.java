@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param type the job type
  * @param errorType the class of the last exception
- * @param jobs how many there are, of the latest 10,000 dead letters
+ * @param jobs how many there are, counted among the latest 10,000 dead letters
  * @param firstAt when the first of them failed
  * @param latestAt when the latest of them failed
  * @param latestJob the latest of them

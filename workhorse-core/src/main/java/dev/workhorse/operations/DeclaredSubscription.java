@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * {@code null} for every event
  * @param payloadFields the members of the payload that are passed on; none for the whole
  * payload
- * @param declaredAt when it was first declared as it is now
+ * @param declaredAt when the subscription was first declared with its current settings
  * @param endedAt when somebody ended it, {@code null} while it continues
  * @param endedBy who ended it
  * @param endReason the reason for ending it

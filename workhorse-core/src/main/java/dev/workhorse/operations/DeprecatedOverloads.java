@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Calls a deprecated overload of {@link Jobs} from the method that replaced it.
- * Implementations written for one release override only the first, and those for another
- * only the second, so each must default to the other. This class ends the recursion if
- * neither is overridden.
+ * Implementations written for one release override only the deprecated method, and those
+ * for a later release only its replacement, so each must default to the other. This class
+ * ends the recursion if neither is overridden.
  */
 final class DeprecatedOverloads {
 
@@ -18,7 +18,8 @@ final class DeprecatedOverloads {
 	}
 
 	/**
-	 * Call the overload, unless this is its call coming back.
+	 * Call the deprecated overload. If that overload has just called us for the same
+	 * target, neither method is overridden, so throw instead of recursing.
 	 */
 	@SuppressWarnings("ReferenceEquality")
 	static <T> T call(Jobs jobs, String method, Object target, Supplier<T> overload) {

@@ -7,22 +7,25 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last hour, minute by minute, for all nodes together. A node adds its counts once a
- * minute, so the current minute lacks the counts of other nodes.
+ * Request and job counts for each minute of the last hour, summed over all nodes. A node
+ * adds its counts once a minute, so the current minute lacks the counts of other nodes.
  *
  * @param from when the first minute began
- * @param total the minutes of all queues together
- * @param queues the minutes of each queue
+ * @param total the counts of all queues together
+ * @param queues the counts of each queue
  * @param requests the hour's request counts by key mode and outcome
  */
 public record JobActivity(Instant from, Minutes total, Map<String, Minutes> queues,
 		Map<String, Map<String, Long>> requests) {
 
-	/** The number of whole minutes; the current one follows them. */
+	/**
+	 * The number of complete minutes in each list. One more entry follows for the current
+	 * minute.
+	 */
 	public static final int MINUTES = 60;
 
 	/**
-	 * One number for each minute.
+	 * The counts of the last hour. Each list has one entry for each minute.
 	 *
 	 * @param accepted requests that created a job
 	 * @param repeated requests that got an existing job

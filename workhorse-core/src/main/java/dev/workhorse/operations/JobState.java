@@ -7,28 +7,31 @@ import dev.workhorse.Labeled;
  */
 public enum JobState implements Labeled {
 
-	/** Will be due later: delayed, or waiting for its next attempt. */
+	/** The job is due later: it is delayed, or waits for its next attempt. */
 	SCHEDULED,
 
-	/** Due, and waiting for a free worker. */
+	/** The job is due, and waits for a free worker. */
 	READY,
 
-	/** Claimed by a node. */
+	/** A node has claimed the job. */
 	RUNNING,
 
 	/**
-	 * Suspended in a sleep or a wait for a child, event or signal, or waiting for its
-	 * prerequisites or another job of its key or schedule to end.
+	 * The job is suspended in a sleep, or in a wait for a child, event or signal. Or it
+	 * waits for its prerequisites, or for another job of its key or schedule to end.
 	 */
 	WAITING,
 
-	/** Ended with a result. */
+	/** The job has ended successfully. */
 	SUCCEEDED,
 
-	/** Failed permanently: a dead letter, unless a newer job took its place. */
+	/**
+	 * The job has failed permanently. It is a dead letter, unless a newer job has
+	 * replaced it.
+	 */
 	FAILED,
 
-	/** Cancelled before it finished. */
+	/** The job was cancelled before it finished. */
 	CANCELLED;
 
 	private static final String SUPERSEDED = "superseded";

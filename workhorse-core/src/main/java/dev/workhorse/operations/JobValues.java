@@ -7,7 +7,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values behind the deprecated methods of {@link JobSummary} and {@link JobDetails}.
+ * Implementations of {@link JobSummary} and {@link JobDetails} for their deprecated
+ * factory and copy methods.
  */
 final class JobValues {
 
@@ -15,7 +16,7 @@ final class JobValues {
 	}
 
 	/**
-	 * A summary that an application created.
+	 * The result of {@link JobSummary#of}.
 	 *
 	 * @param id the job
 	 * @param queue the queue
@@ -34,7 +35,7 @@ final class JobValues {
 	}
 
 	/**
-	 * Details that an application created.
+	 * The result of {@link JobDetails#of} and {@link JobDetails#withErrors}.
 	 *
 	 * @param id the job
 	 * @param queue the queue

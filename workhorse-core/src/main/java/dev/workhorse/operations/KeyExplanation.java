@@ -8,12 +8,12 @@ import dev.workhorse.KeyMode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The holder of a key, and the answer that each kind of request would get now.
+ * The job that holds a key, and the outcome that each kind of request would get now.
  *
  * @param scope the scope
- * @param preview the bounded preview
+ * @param preview a shortened form of the key that is safe to display
  * @param digest the first 12 hex characters of the hash
- * @param holder who holds the key, {@code null} if it is free
+ * @param holder the job that holds the key, {@code null} if it is free
  * @param forecasts what a request would get, by its mode
  */
 public record KeyExplanation(String scope, String preview, String digest, @Nullable Holder holder,
@@ -23,11 +23,11 @@ public record KeyExplanation(String scope, String preview, String digest, @Nulla
 	 * The job that holds a key.
 	 *
 	 * @param jobId the job
-	 * @param mode how the key is bound
+	 * @param mode how the key is used, such as idempotency
 	 * @param state the state of the job
 	 * @param acceptedAt when it was accepted
 	 * @param expiresAt when its ttl or window is over
-	 * @param live whether that time is in the future
+	 * @param live whether {@code expiresAt} is in the future
 	 */
 	public record Holder(UUID jobId, String mode, JobState state, Instant acceptedAt, Instant expiresAt, boolean live) {
 

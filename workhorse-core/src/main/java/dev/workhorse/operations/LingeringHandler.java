@@ -4,9 +4,10 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * A handler that still runs although its attempt has ended. It counts for limits and
- * order, and holds back its key and its schedule, until it returns or its node dies. Do
- * not implement this interface: later versions may add methods.
+ * A handler that still runs although its attempt has ended. Until the handler returns or
+ * its node dies, it counts against the queue's limits and ordering, and blocks the next
+ * job of its key or schedule. Do not implement this interface: later versions may add
+ * methods.
  */
 public interface LingeringHandler {
 
@@ -17,7 +18,7 @@ public interface LingeringHandler {
 	UUID jobId();
 
 	/**
-	 * Return the queue whose limits the handler counts for.
+	 * Return the queue whose limits the handler counts against.
 	 * @return the queue
 	 */
 	String queue();

@@ -6,15 +6,18 @@ import dev.workhorse.WorkhorseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job cannot be run again: it has not failed, is no longer stored, a newer job has
- * taken its place, or there is another {@link #obstacle() obstacle}.
+ * Thrown when a job cannot be retried or redriven: it has not failed, is no longer
+ * stored, a newer job has taken its place, or there is another {@link #obstacle()
+ * obstacle}.
  */
 public class NotADeadLetterException extends WorkhorseException {
 
-	/** The job that has taken its place, if one has. */
+	/** The newer job that has replaced the job, if any. */
 	private final @Nullable UUID newerJob;
 
-	/** Another reason why it cannot be recovered. */
+	/**
+	 * The reason why the dead letter cannot run again, if the reason is not a newer job.
+	 */
 	private final @Nullable RecoveryObstacle obstacle;
 
 	/**
@@ -63,7 +66,7 @@ public class NotADeadLetterException extends WorkhorseException {
 	}
 
 	/**
-	 * The newer job that has taken its place.
+	 * The newer job that has replaced the job which you tried to run again.
 	 * @return the job, {@code null} for none
 	 */
 	public @Nullable UUID newerJob() {

@@ -1,7 +1,7 @@
 package dev.workhorse.operations;
 
 /**
- * How many live jobs of a queue are in a state.
+ * How many unfinished jobs of a queue are in a state.
  *
  * @param queue the queue
  * @param state the state

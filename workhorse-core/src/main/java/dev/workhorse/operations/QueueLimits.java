@@ -30,7 +30,7 @@ public final class QueueLimits {
 	}
 
 	/**
-	 * Start with no limit set.
+	 * Return an instance in which no limit is set.
 	 * @return the limits
 	 */
 	public static QueueLimits none() {
@@ -71,9 +71,9 @@ public final class QueueLimits {
 	}
 
 	/**
-	 * Limit the starts on all nodes together.
+	 * Limit how many jobs may start per period, on all nodes together.
 	 * @param starts 1 to 1,000,000
-	 * @param period the span that they count in, 1 ms to 365 days
+	 * @param period the length of the period, 1 ms to 365 days
 	 * @return the new limits
 	 */
 	public QueueLimits withRate(int starts, Duration period) {
@@ -83,9 +83,9 @@ public final class QueueLimits {
 	}
 
 	/**
-	 * Limit the starts of one concurrency key.
+	 * Limit how many jobs of one concurrency key may start per period.
 	 * @param starts 1 to 1,000,000
-	 * @param period the span that they count in, 1 ms to 365 days
+	 * @param period the length of the period, 1 ms to 365 days
 	 * @return the new limits
 	 */
 	public QueueLimits withRatePerKey(int starts, Duration period) {
@@ -135,7 +135,7 @@ public final class QueueLimits {
 	}
 
 	/**
-	 * The limit on the starts on all nodes together.
+	 * The limit on how many jobs may start per period, on all nodes together.
 	 * @return the limit, or {@code null} if it is not set
 	 */
 	public @Nullable Rate rate() {
@@ -143,7 +143,7 @@ public final class QueueLimits {
 	}
 
 	/**
-	 * The limit on the starts of one concurrency key.
+	 * The limit on how many jobs of one concurrency key may start per period.
 	 * @return the limit, or {@code null} if it is not set
 	 */
 	public @Nullable Rate ratePerKey() {
@@ -178,7 +178,8 @@ public final class QueueLimits {
 	}
 
 	/**
-	 * A limit on the starts within any span of a period.
+	 * A rate limit: at most this many jobs start within any time span of the given
+	 * length.
 	 *
 	 * @param starts the maximum number of starts
 	 * @param period the length of the span

@@ -10,13 +10,14 @@ import java.util.List;
 public interface QueueTuning {
 
 	/**
-	 * The configuration of the live node that started last.
+	 * The limits that are configured on the most recently started live node.
 	 * @return the limits; none is set if no live node reports any for this queue
 	 */
 	QueueLimits configured();
 
 	/**
-	 * Whether that node runs the jobs of each concurrency key in order.
+	 * Whether the most recently started live node runs the jobs of each concurrency key
+	 * in order.
 	 * @return true for an ordered queue
 	 */
 	boolean isOrdered();
@@ -29,7 +30,8 @@ public interface QueueTuning {
 
 	/**
 	 * The limits in force.
-	 * @return the override, completed by the configuration
+	 * @return the override, with the configured values for the limits that it does not
+	 * set
 	 */
 	QueueLimits effective();
 
@@ -40,7 +42,7 @@ public interface QueueTuning {
 	List<Change> changes();
 
 	/**
-	 * An override or a reset.
+	 * One change of a queue's limits by an operator: an override or a reset.
 	 */
 	interface Change {
 

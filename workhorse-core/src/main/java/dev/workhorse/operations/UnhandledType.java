@@ -1,8 +1,8 @@
 package dev.workhorse.operations;
 
 /**
- * Due jobs that no live node handles: none has a handler for their type and works on
- * their queue. They wait until one does.
+ * Due jobs that no live node handles: no node both has a handler for their type and
+ * processes their queue. The jobs wait until such a node starts.
  *
  * @param queue the queue
  * @param type the job type

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
 /**
- * A mapper with the settings of one that cannot copy itself. Jackson refuses to copy a
- * subclass of a mapper or factory that does not override {@code copy()}.
+ * A copy of a mapper whose own {@code copy()} method cannot be used. Jackson refuses to
+ * copy a subclass of a mapper or factory that does not override {@code copy()}.
  */
 final class Jackson2Copy extends ObjectMapper {
 

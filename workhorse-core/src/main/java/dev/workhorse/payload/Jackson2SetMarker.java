@@ -8,7 +8,8 @@ import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts the array of each {@link Set} with {@link PayloadCodec#SET_MARKER}.
+ * A JSON generator that writes {@link PayloadCodec#SET_MARKER} as the first element of
+ * each {@link Set}, so that sets can be compared regardless of their order.
  */
 final class Jackson2SetMarker extends JsonGeneratorDelegate {
 

@@ -5,8 +5,8 @@ import dev.workhorse.WorkhorseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A payload or result could not be written as JSON, or JSON could not be read as the
- * declared type.
+ * Thrown when a payload or result could not be written as JSON, or JSON could not be read
+ * as the declared type.
  */
 public class PayloadException extends WorkhorseException {
 

@@ -25,8 +25,8 @@ public interface PayloadMember {
 	Type type();
 
 	/**
-	 * Return the Java field that holds the value. Workhorse reads its nullness
-	 * annotations and its initial value.
+	 * Return the name of the Java field that holds the member's value. Workhorse reads
+	 * its nullness annotations and its initial value.
 	 * @return the name of the field, by default that of the member
 	 */
 	default String fieldName() {
@@ -50,7 +50,8 @@ public interface PayloadMember {
 	}
 
 	/**
-	 * Return whether its names are read in any case.
+	 * Return whether the member's name and aliases are matched regardless of upper and
+	 * lower case.
 	 * @return {@code false} by default
 	 */
 	default boolean isCaseInsensitive() {

@@ -74,11 +74,14 @@ public final class TypeIds {
 		}
 		catch (PayloadException ex) {
 			if (declared.stream().anyMatch((info) -> info.defaultImpl() != JsonTypeInfo.class)) {
-				// without their ids, all subtypes would be read as the default one
+				// Do not retry without the type ids: every subtype would then be read as
+				// the default implementation.
 				throw ex;
 			}
 			try {
-				// a mix-in may need the ids, or the annotation may belong to other values
+				// Try the other form. A Jackson mix-in may need the type ids although no
+				// annotation was found, or the annotation that was found may belong to
+				// other values.
 				return reader.apply((declared.isEmpty()) ? restore(json) : remove(json));
 			}
 			catch (PayloadException second) {

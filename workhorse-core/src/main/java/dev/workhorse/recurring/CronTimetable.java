@@ -15,11 +15,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.support.CronExpression;
 
 /**
- * The times of a cron expression. {@link CronExpression} is asked for local times only:
- * with a zone it misses or doubles times when clocks change. An expression for every hour
- * follows the clock on the wall, also through a repeated hour. Otherwise, each local time
- * runs once: later by the length of the gap if it does not exist, the first time if it
- * exists twice.
+ * Computes the run times of a cron expression in a time zone. {@link CronExpression} is
+ * used only with local times, because with a zone it skips or repeats runs at daylight
+ * saving changes. An expression that matches every hour follows the wall clock, and so
+ * also runs in both passes of a repeated hour. For any other expression, each local time
+ * runs once. A time that does not exist is shifted later by the length of the gap, and a
+ * time that exists twice runs at its first occurrence.
  */
 final class CronTimetable implements Timetable {
 
@@ -73,8 +74,9 @@ final class CronTimetable implements Timetable {
 		}
 		for (int i = 0; i < fields.length && fields.length == FIELDS; i++) {
 			if (!isValid(i, fields[i])) {
-				return "whose %s '%s' cannot be read%s".formatted(FIELD_NAMES[i], fields[i], (wraps(i, fields[i]))
-						? "; split a range that wraps around, as in 22-23,0-2 or FRI-SUN,MON" : "");
+				return "whose %s '%s' cannot be read%s".formatted(FIELD_NAMES[i], fields[i],
+						(hasWrappingRange(i, fields[i]))
+								? "; split a range that wraps around, as in 22-23,0-2 or FRI-SUN,MON" : "");
 			}
 		}
 		return "which cannot be read: " + ex.getMessage();
@@ -87,9 +89,10 @@ final class CronTimetable implements Timetable {
 	}
 
 	/**
-	 * Whether a field has a range that is only valid backwards. Quartz accepts those.
+	 * Whether a field has a range that wraps around, such as {@code 22-2}. Quartz accepts
+	 * such ranges, but Spring does not.
 	 */
-	private static boolean wraps(int index, String field) {
+	private static boolean hasWrappingRange(int index, String field) {
 		return RANGE.matcher(field)
 			.results()
 			.anyMatch(
@@ -109,14 +112,16 @@ final class CronTimetable implements Timetable {
 	}
 
 	/**
-	 * Looks from one change of the clock to the next: between them, the offset stays.
+	 * Find the next run time by searching each period between two daylight saving changes
+	 * separately, because the UTC offset is constant within such a period.
 	 */
 	@Override
 	public @Nullable Instant next(Instant after, ZoneId zone) {
 		ZoneRules rules = zone.getRules();
 		ZoneOffsetTransition begin = rules.previousTransition(after.plusNanos(1));
 		ZoneOffsetTransition end = rules.nextTransition(after);
-		// what a gap has put off comes among the times after it
+		// A local time that the last change skipped runs after the gap, so it competes
+		// with the ordinary times that follow.
 		Instant shiftedByGap = (begin != null && begin.isGap()) ? next(after, begin.getOffsetBefore(), null, begin)
 				: null;
 		Instant next = earlier(shiftedByGap, next(after, rules.getOffset(after), begin, end));
@@ -129,7 +134,8 @@ final class CronTimetable implements Timetable {
 	}
 
 	/**
-	 * The first time that counts at an offset, which holds between two changes.
+	 * Find the next run time within the period between two daylight saving changes, in
+	 * which the given offset applies. Return {@code null} if the period has none.
 	 */
 	private @Nullable Instant next(Instant after, ZoneOffset offset, @Nullable ZoneOffsetTransition begin,
 			@Nullable ZoneOffsetTransition end) {
@@ -142,12 +148,18 @@ final class CronTimetable implements Timetable {
 				: null;
 	}
 
-	/** The first local time that counts at the offset after a change. */
+	/**
+	 * The first local time that may run with the offset that applies after a daylight
+	 * saving change.
+	 */
 	private LocalDateTime firstLocalTimeAfter(ZoneOffsetTransition change) {
 		return (this.everyHour || change.isGap()) ? change.getDateTimeAfter() : change.getDateTimeBefore();
 	}
 
-	/** The first local time that no longer counts at the offset before a change. */
+	/**
+	 * The first local time that may no longer run with the offset that applied before a
+	 * daylight saving change.
+	 */
 	private LocalDateTime endOfLocalTimesBefore(ZoneOffsetTransition change) {
 		return (this.everyHour || change.isOverlap()) ? change.getDateTimeBefore() : change.getDateTimeAfter();
 	}

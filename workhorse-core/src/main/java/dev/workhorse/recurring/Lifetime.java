@@ -6,7 +6,7 @@ import dev.workhorse.InvalidRequestException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The start and the end of a recurring job, both included.
+ * The period in which a recurring job has planned runs. Both bounds are inclusive.
  *
  * @param from no run is planned before it, {@code null} for no start
  * @param until no run is planned after it, {@code null} for no end

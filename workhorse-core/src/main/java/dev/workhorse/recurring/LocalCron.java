@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.support.CronExpression;
 
 /**
- * The local times of a cron expression. Days of the month with {@code L} or {@code W} are
- * matched here, because {@link CronExpression} skips months or goes back in time for
- * them.
+ * Computes the run times of a cron expression as local times, without a time zone. Days
+ * of the month with {@code L} or {@code W} are matched here, because
+ * {@link CronExpression} skips months or goes back in time for them.
  */
 final class LocalCron {
 
@@ -22,7 +22,10 @@ final class LocalCron {
 
 	private static final int DAY = 3;
 
-	/** The longest time until 29 February falls on the same day of the week again. */
+	/**
+	 * Limits the search for a matching day. It takes at most 40 years until 29 February
+	 * falls on the same day of the week again.
+	 */
 	private static final int MAX_YEARS = 40;
 
 	private final CronExpression candidates;

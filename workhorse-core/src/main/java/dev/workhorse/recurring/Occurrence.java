@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param planned the planned time, by the database's clock
  * @param previous the planned time of the previous occurrence, {@code null} for the first
  * one; replaced and skipped occurrences do not count
- * @param isLate whether it makes up for a time when no node was running: it had been due
- * for more than a minute when its job was created, or no live node could run it
+ * @param isLate whether this run catches up after a time when no node was running: the
+ * run had been due for more than a minute when its job was created, or no live node could
+ * run it
  */
 public record Occurrence(String name, Instant planned, @Nullable Instant previous, boolean isLate) {
 

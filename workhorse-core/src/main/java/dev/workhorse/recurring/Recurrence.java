@@ -69,13 +69,14 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	}
 
 	/**
-	 * Run at once, and then a fixed time after each run has ended, however it ended.
+	 * Run at once, and then a fixed time after each run has ended, whatever its outcome.
 	 * <p>
 	 * Intervals and delays are whole seconds, from 1 second to 365 days. A manual run or
-	 * a retry of the last run moves the next one. After a resume or a change of the
-	 * delay, it counts from the end of the last run. If the last job is purged or
-	 * outlives its timeout, it counts from when a node notices that: within a minute, or
-	 * after a long run within as long as that run lasted, but at most the delay.
+	 * a retry of the last run reschedules the next run. After a resume or a change of the
+	 * delay, the delay counts from the end of the last run. If the last job is purged, or
+	 * its handler keeps running after its timeout, the delay counts from when a node
+	 * notices the end. A node notices within a minute. After a long run, noticing can
+	 * take as long as that run lasted, but no longer than the delay.
 	 * @param delay 1 second to 365 days in whole seconds
 	 * @return the recurrence
 	 * @see Recurring#fixedDelay()
@@ -89,9 +90,9 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	}
 
 	/**
-	 * Plan no run before a time. An interval counts from it, and a fixed delay first runs
-	 * then. Pass a stored time rather than the present one, so that a repeated
-	 * {@code put} changes nothing.
+	 * Plan no run before a time. An interval is counted from this time, and a schedule
+	 * with a fixed delay first runs at this time. Pass a stored time rather than the
+	 * current time, so that a repeated {@code put} changes nothing.
 	 * @param start the earliest planned time
 	 * @return a changed copy
 	 * @throws InvalidRequestException if it is after the end
@@ -102,7 +103,7 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	}
 
 	/**
-	 * Plan no run after a time, which may have passed.
+	 * Plan no run after the given time, which may be in the past.
 	 * <p>
 	 * A missed run that was due before the end still catches up. If no planned time lies
 	 * between the start and the end, {@code put} stores an ended schedule, and an
@@ -164,8 +165,9 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	 * Choose whether one job makes up for the occurrences that were missed while no node
 	 * ran.
 	 * <p>
-	 * Without it, a run that is more than a minute late is dropped, and the span of the
-	 * next run includes it.
+	 * Without catching up, a run that is more than a minute late is dropped. The period
+	 * from {@link Occurrence#previous()} to {@link Occurrence#planned()} of the next run
+	 * then covers the dropped run.
 	 * @param catchUp whether to catch up; default {@code true}
 	 * @return a changed copy
 	 */
@@ -228,7 +230,8 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	}
 
 	/**
-	 * Whether it runs at certain hours of the day, so that its time zone matters.
+	 * Whether the schedule runs only at certain hours of the day, so that its time zone
+	 * matters.
 	 * @return whether the cron expression names an hour
 	 */
 	public boolean namesHour() {

@@ -20,10 +20,11 @@ import java.lang.annotation.Target;
  * </pre>
  * <p>
  * Only a node with a worker and this annotation starts the runs. The annotation takes
- * over a recurring job of the same name that was made at run time. After a rollback, the
- * old schedule returns about two minutes after the new nodes have stopped, and an old
- * node that restarts during a rollout brings it back for as long. If you remove the
- * annotation and restore it within 30 days, the schedule catches up.
+ * over a recurring job of the same name that was made at run time. If you roll back a
+ * deployment, the old schedule applies again about two minutes after the new nodes have
+ * stopped. An old node that restarts during a rollout restores the old schedule for about
+ * two minutes. If you remove the annotation and restore it within 30 days, the schedule
+ * catches up.
  */
 @Target({ ElementType.METHOD, ElementType.ANNOTATION_TYPE })
 @Retention(RetentionPolicy.RUNTIME)
@@ -51,8 +52,8 @@ public @interface Recurring {
 	/**
 	 * The time from the end of one run to the next run, instead of a cron expression or
 	 * an interval, as a duration in whole seconds. The first run is due at once. A run
-	 * ends with its last attempt, however that ends. Unless you choose a retry policy, a
-	 * retry waits no longer than this delay.
+	 * ends with its last attempt, whatever the outcome. Unless you choose a retry policy,
+	 * a retry waits no longer than this delay.
 	 * @return the delay; {@code -} switches the annotation off
 	 */
 	String fixedDelay() default "";
@@ -60,15 +61,17 @@ public @interface Recurring {
 	/**
 	 * The earliest planned time, for example {@code 2030-01-01}, {@code 2030-01-01 06:00}
 	 * or {@code 2030-01-01T06:00:00+01:00}. A date means the start of that day. An
-	 * interval counts from it, and a fixed delay first runs then. Times that are more
-	 * than a minute old when the recurring job is stored are not made up for.
+	 * interval is counted from this time, and a schedule with a fixed delay first runs at
+	 * this time. Planned times that are already more than a minute old when the recurring
+	 * job is stored are not caught up.
 	 * @return the start; empty means none
 	 */
 	String from() default "";
 
 	/**
 	 * The latest planned time, written like {@link #from()}. A date means the start of
-	 * that day, so add {@code 23:59:59} to include it all. The time may have passed.
+	 * that day, so add {@code 23:59:59} to include the whole day. The time may have
+	 * passed.
 	 * @return the end; empty means none
 	 */
 	String until() default "";
@@ -81,14 +84,14 @@ public @interface Recurring {
 	String zone() default "";
 
 	/**
-	 * The name by which the recurring job is known, 1 to 256 UTF-8 bytes. Keep it when
-	 * the method moves, and the job continues where it was.
+	 * The name by which the recurring job is known, 1 to 256 UTF-8 bytes. Keep the name
+	 * when you move the method, so that the schedule continues where it left off.
 	 * @return the name; empty means the job type
 	 */
 	String name() default "";
 
 	/**
-	 * The queue of its jobs.
+	 * The queue of the jobs that the schedule creates.
 	 * @return the queue; empty means that of the job type, or else {@code default}
 	 */
 	String queue() default "";
@@ -100,8 +103,9 @@ public @interface Recurring {
 	String store() default "";
 
 	/**
-	 * Whether an occurrence runs even if the previous one has not ended. Otherwise, it is
-	 * skipped while that one runs, and takes its place while that one waits to run.
+	 * Whether an occurrence runs even if the previous one has not ended. Without overlap,
+	 * a new occurrence is skipped if the previous one is running, and replaces the
+	 * previous one if that is still waiting to run.
 	 * @return whether occurrences may overlap
 	 */
 	boolean overlap() default false;

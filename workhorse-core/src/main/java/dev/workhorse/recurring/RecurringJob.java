@@ -33,8 +33,9 @@ public record RecurringJob(String name, String type, String queue, Recurrence re
 		@Nullable Instant unsuccessfulSince, @Nullable Pause pause) {
 
 	/**
-	 * Whether it has an end, and no further run is planned. One that is paused, or whose
-	 * fixed delay waits for its last job, has not ended yet.
+	 * Whether the recurring job has an end time, and no further run is planned. A
+	 * recurring job has not ended yet if it is paused, or if it has a fixed delay and its
+	 * last job is unfinished.
 	 * @return whether it has ended
 	 */
 	public boolean hasEnded() {

@@ -13,20 +13,20 @@ import org.jspecify.annotations.Nullable;
 sealed interface Timetable permits CronTimetable, Timetable.Interval, Timetable.Delay {
 
 	/**
-	 * The first planned time after another, {@code null} if there is none.
+	 * The first planned time after {@code after}, or {@code null} if there is none.
 	 */
 	@Nullable Instant next(Instant after, ZoneId zone);
 
 	/**
-	 * The first planned time after another that is not before a start.
+	 * The first planned time after {@code after} that is not before {@code start}.
 	 */
 	default @Nullable Instant next(Instant after, ZoneId zone, Instant start) {
 		return next((after.isBefore(start)) ? start.minusNanos(1) : after, zone);
 	}
 
 	/**
-	 * Every so often, counted from the epoch or the start, so that all nodes agree
-	 * without asking.
+	 * Runs at a fixed interval. The interval is counted from the epoch or from the
+	 * schedule's start, so all nodes compute the same times without coordination.
 	 *
 	 * @param length the time between two planned times, in whole seconds
 	 */
@@ -56,9 +56,9 @@ sealed interface Timetable permits CronTimetable, Timetable.Interval, Timetable.
 	}
 
 	/**
-	 * A fixed time after the last run has ended.
+	 * Runs a fixed time after the previous run has ended.
 	 *
-	 * @param length that time, in whole seconds
+	 * @param length the delay, in whole seconds
 	 */
 	record Delay(Duration length) implements Timetable {
 

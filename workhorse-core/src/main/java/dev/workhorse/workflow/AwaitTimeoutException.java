@@ -6,7 +6,7 @@ import java.util.UUID;
 import dev.workhorse.WorkhorseException;
 
 /**
- * An awaited job did not end in time. The job itself is not affected.
+ * Thrown when an awaited job did not end in time. The job itself is not affected.
  */
 public class AwaitTimeoutException extends WorkhorseException {
 

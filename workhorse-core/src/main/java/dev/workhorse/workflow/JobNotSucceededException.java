@@ -8,20 +8,21 @@ import dev.workhorse.operations.JobState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An awaited job failed, was cancelled or does not exist, or its result was erased.
+ * Thrown when an awaited job failed, was cancelled or does not exist, or its result was
+ * erased.
  */
 public class JobNotSucceededException extends WorkhorseException {
 
 	/** The job. */
 	private final UUID jobId;
 
-	/** How it ended. */
+	/** The final state of the job, or {@code null} if the job does not exist. */
 	private final @Nullable JobState state;
 
-	/** The type of its error. */
+	/** The type of the job's last error. */
 	private final @Nullable String errorType;
 
-	/** The message of its error. */
+	/** The message of the job's last error, or the reason for its cancellation. */
 	private final @Nullable String errorMessage;
 
 	/**
@@ -49,7 +50,8 @@ public class JobNotSucceededException extends WorkhorseException {
 		}
 		String cause = ((type != null) ? ": " + type : "") + ((message != null) ? ": " + message : "");
 		if ("prerequisite-failed".equals(type)) {
-			// The message has the next step; retrying only this job would fail again.
+			// Add no advice to retry: the error message already says what to do, and
+			// retrying only this job would fail again.
 			return "failed" + cause;
 		}
 		return (state == JobState.FAILED) ? "failed" + cause + "; retry it, then wait again"

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 public interface LinkedJob {
 
 	/**
-	 * The job. For a superseded or redriven prerequisite, it is the job that took over.
+	 * The id of the linked job. If a prerequisite was superseded or redriven, this is the
+	 * id of the job that replaced it.
 	 * @return the id
 	 */
 	UUID jobId();

@@ -17,45 +17,47 @@ public interface SentSignal {
 	String signal();
 
 	/**
-	 * Return when it was sent.
+	 * Return when the signal was sent.
 	 * @return the time
 	 */
 	Instant at();
 
 	/**
-	 * Return who sent it.
+	 * Return who sent the signal.
 	 * @return the sender, or {@code null} if it was sent without an audit
 	 */
 	@Nullable String by();
 
 	/**
-	 * Return why it was sent.
+	 * Return why the signal was sent.
 	 * @return the reason, or {@code null} if it was sent without an audit
 	 */
 	@Nullable String reason();
 
 	/**
-	 * Return its payload.
+	 * Return the payload of the signal.
 	 * @return the JSON text
 	 */
 	String payload();
 
 	/**
-	 * Return the step that has read it.
+	 * Return the step that has read the signal.
 	 * @return the name of the step, or {@code null} if none has
 	 */
 	@Nullable String step();
 
 	/**
-	 * Return whether the handler discarded it as unreadable.
+	 * Return whether the handler discarded the signal as unreadable.
 	 * @return {@code true} if no step will read it
 	 */
 	boolean isDiscarded();
 
 	/**
 	 * Return the message with which a constructor, deserializer or constraint rejected
-	 * it. Unlike the reason in the job's timeline, it may quote the payload.
-	 * @return the message, or {@code null} if the timeline says it all
+	 * the signal. Unlike the reason in the job's timeline, this message may quote the
+	 * payload.
+	 * @return the message, or {@code null} if there is nothing beyond the reason in the
+	 * timeline
 	 */
 	@Nullable String discardMessage();
 

@@ -37,8 +37,9 @@ public final class SignalOptions {
 	}
 
 	/**
-	 * Send a signal once. The key is scoped to the job and the signal's name, and lasts
-	 * as long as the job. A repeat with a different payload is a conflict.
+	 * Send a signal at most once for an idempotency key. The key is scoped to the job and
+	 * the signal's name, and lasts as long as the job. A repeat with a different payload
+	 * is a conflict.
 	 * @param key the key, 1 to 512 UTF-8 bytes
 	 * @return the options
 	 */
@@ -71,8 +72,8 @@ public final class SignalOptions {
 	 * Check the payload at once against the {@link SignalWait#answerSchema() type that
 	 * the job awaits}, and throw an {@link dev.workhorse.InvalidRequestException} that
 	 * names the field if it does not fit. Nothing is stored then, and your transaction
-	 * stays usable. Use this for payloads that people type. It includes
-	 * {@link #discardIfUnreadable()}, which covers what only the handler can check, such
+	 * stays usable. Use this for payloads that people type. This option implies
+	 * {@link #discardIfUnreadable()} for the cases that only the handler can check, such
 	 * as a signal that is sent before the job waits.
 	 * @return new options
 	 */

@@ -7,7 +7,10 @@ import dev.workhorse.Labeled;
  */
 public enum SignalOutcome implements Labeled {
 
-	/** The signal was stored. The job has not read it yet, and its wait may be over. */
+	/**
+	 * The signal was stored. The job has not read it yet, and may never read it if its
+	 * wait has already ended.
+	 */
 	ACCEPTED,
 
 	/** The same signal was already sent with this key. Nothing was written. */

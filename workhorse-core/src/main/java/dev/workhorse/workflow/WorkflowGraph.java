@@ -7,8 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The jobs that are connected as parents, children, prerequisites or members. Similar
- * jobs and long chains are folded, so the graph has at most 30 stages of 8 nodes. Do not
- * implement this interface or those inside it: later versions may add methods.
+ * jobs and long chains are collapsed into single nodes, so the graph has at most 30
+ * stages of 8 nodes. Do not implement this interface or those inside it: later versions
+ * may add methods.
  */
 public interface WorkflowGraph {
 
@@ -26,13 +27,13 @@ public interface WorkflowGraph {
 	boolean isCapped();
 
 	/**
-	 * One job, or several that were folded.
+	 * A node of the graph: one job, or several jobs that were collapsed into one node.
 	 */
 	interface Node {
 
 		/**
-		 * Return the stage, starting at 0. A node comes after its prerequisites and its
-		 * parent.
+		 * Return the stage, which is the node's depth in the graph, starting at 0. A node
+		 * has a later stage than its prerequisites and its parent.
 		 * @return the stage
 		 */
 		int stage();
@@ -44,37 +45,39 @@ public interface WorkflowGraph {
 		List<Edge> edges();
 
 		/**
-		 * Return the jobs by state, those that need attention first.
+		 * Return the node's jobs, grouped by state. The states that need attention come
+		 * first.
 		 * @return the jobs by state
 		 */
 		List<Part> parts();
 
 		/**
-		 * Return the type of all its jobs.
+		 * Return the type of all jobs in this node.
 		 * @return the type, or {@code null} if they differ or were removed
 		 */
 		@Nullable String type();
 
 		/**
-		 * Return the callback of a group that all its jobs are members of.
+		 * Return the callback of a group that all jobs in this node are members of.
 		 * @return the callback, or {@code null}
 		 */
 		@Nullable UUID groupId();
 
 		/**
-		 * Return the parent of all its jobs.
+		 * Return the parent of all jobs in this node.
 		 * @return the parent, or {@code null}
 		 */
 		@Nullable UUID parentId();
 
 		/**
-		 * Return how many steps of a chain were folded into the node.
+		 * Return how many steps of a chain were collapsed into the node.
 		 * @return the steps, 1 unless it is a chain
 		 */
 		int steps();
 
 		/**
-		 * Return whether it contains the job that you asked for.
+		 * Return whether this node contains the job whose id you passed to
+		 * {@link Workflows#graph}.
 		 * @return whether it contains that job
 		 */
 		boolean hasGivenJob();
@@ -82,12 +85,12 @@ public interface WorkflowGraph {
 	}
 
 	/**
-	 * Leads to a node from its prerequisite or its parent.
+	 * An edge that points to a node from its prerequisite or its parent.
 	 */
 	interface Edge {
 
 		/**
-		 * Return the index of that node in {@link WorkflowGraph#nodes()}.
+		 * Return the index of the edge's source node in {@link WorkflowGraph#nodes()}.
 		 * @return the index of the prerequisite or parent
 		 */
 		int from();

@@ -21,44 +21,44 @@ public interface WorkflowJob {
 	UUID id();
 
 	/**
-	 * Return its queue.
+	 * Return the queue of the job.
 	 * @return the queue
 	 */
 	String queue();
 
 	/**
-	 * Return its type.
+	 * Return the type of the job.
 	 * @return the type
 	 */
 	String type();
 
 	/**
-	 * Return its state.
+	 * Return the state of the job.
 	 * @return the state
 	 */
 	JobState state();
 
 	/**
-	 * Return when it was accepted.
+	 * Return when the job was accepted.
 	 * @return the time of acceptance
 	 */
 	Instant createdAt();
 
 	/**
-	 * Return what keeps it from running, as in its diagnosis.
-	 * @return the holds
+	 * Return the reasons why the job is blocked from running, as in its diagnosis.
+	 * @return the reasons
 	 */
 	List<JobHold> holds();
 
 	/**
-	 * Return the class of the exception, if it has failed or is retrying.
+	 * Return the class of the exception, if the job has failed or is retrying.
 	 * @return the class name, or {@code null}
 	 */
 	@Nullable String errorType();
 
 	/**
-	 * Return the first 500 characters of the message, or of the reason why it was
-	 * cancelled.
+	 * Return the first 500 characters of the error message, or of the reason why the job
+	 * was cancelled.
 	 * @return the message, or {@code null}
 	 */
 	@Nullable String errorMessage();

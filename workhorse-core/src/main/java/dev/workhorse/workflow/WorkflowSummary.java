@@ -16,20 +16,21 @@ public interface WorkflowSummary {
 	WorkflowJob job();
 
 	/**
-	 * Return whether the workflow waits for a job that needs you. That job is an open
-	 * dead letter, has no handler, is in a paused queue, is held by a lingering handler,
-	 * is retrying after three failed attempts or postponements, or is retrying or
-	 * postponed with its next attempt more than a minute away. A job that waits behind
-	 * another of its key is as stuck as that one. A wait for a signal, an event or a due
-	 * time is not stuck. In a large group, only the failed and retrying members and the
-	 * next ten others are checked.
+	 * Return whether the workflow waits for a job that needs an operator's attention.
+	 * Such a job is an unresolved dead letter, has no handler, is in a paused queue, is
+	 * blocked by a lingering handler, is retrying after three failed attempts or
+	 * postponements, or is retrying or postponed with its next attempt more than a minute
+	 * away. A job that waits behind another job with the same key is stuck if that other
+	 * job is. A wait for a signal, an event or a due time is not stuck. In a large group,
+	 * only the failed and retrying members and the next ten others are checked.
 	 * @return whether it is stuck
 	 */
 	boolean isStuck();
 
 	/**
-	 * Return a job that the workflow waits for. If the workflow is stuck, this job is a
-	 * cause, which may be ahead of one of its jobs without being part of it.
+	 * Return a job that the workflow waits for. If the workflow is stuck, the returned
+	 * job is a cause. It may be a job outside the workflow that one of the workflow's
+	 * jobs waits behind.
 	 * @return the awaited job, or {@code null} if it has just ended
 	 */
 	@Nullable WorkflowJob awaited();

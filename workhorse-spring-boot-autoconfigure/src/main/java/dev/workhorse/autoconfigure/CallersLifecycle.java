@@ -7,13 +7,15 @@ import dev.workhorse.runtime.Workhorse;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Serves callers until the web server has drained. A request that is under way can still
- * notify other nodes of its job and wait for the result.
+ * Keeps Workhorse available to callers until the web server has finished its graceful
+ * shutdown. A request that is still in progress can then notify other nodes of its job
+ * and wait for the result.
  */
 final class CallersLifecycle implements SmartLifecycle {
 
 	/**
-	 * Between Spring Boot's graceful shutdown (-1024) and its stop of the server (-2048).
+	 * A phase between Spring Boot's graceful shutdown ({@code DEFAULT_PHASE - 1024}) and
+	 * the stop of its web server ({@code DEFAULT_PHASE - 2048}).
 	 */
 	private static final int PHASE = DEFAULT_PHASE - 1536;
 
@@ -27,13 +29,14 @@ final class CallersLifecycle implements SmartLifecycle {
 
 	@Override
 	public void start() {
-		// WorkhorseLifecycle starts everything
+		// Nothing to start here: WorkhorseLifecycle starts all of Workhorse.
 		this.running = true;
 	}
 
 	@Override
 	public void stop() {
-		// WorkhorseLifecycle has given the handlers their time
+		// No grace period is needed: WorkhorseLifecycle has already waited for the
+		// running handlers.
 		this.workhorse.stop(Duration.ZERO);
 		this.running = false;
 	}

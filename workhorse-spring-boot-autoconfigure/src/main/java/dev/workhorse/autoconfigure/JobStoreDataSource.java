@@ -8,8 +8,9 @@ import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
 
 /**
- * The application's {@code DataSource} that stores the jobs. A bean of its own, so that
- * the choice is made, and fails, in one place.
+ * The application's {@code DataSource} that stores the jobs. This wrapper is a bean, so
+ * that the {@code DataSource} is chosen in one place, and an ambiguous choice fails
+ * there.
  */
 public final class JobStoreDataSource {
 

@@ -12,8 +12,8 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Looks up the application's {@link JobStores} on first use, because that bean may depend
- * on Workhorse's.
+ * Looks up the application's {@link JobStores} on first use, because that bean may itself
+ * depend on Workhorse's beans.
  *
  * @param bean supplies the bean
  */

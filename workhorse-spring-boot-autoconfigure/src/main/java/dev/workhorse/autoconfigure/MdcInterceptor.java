@@ -14,8 +14,8 @@ import dev.workhorse.observation.WorkhorseInterceptor;
 import org.slf4j.MDC;
 
 /**
- * Carries values of the MDC from the thread of a request to the handler of its job. They
- * are stored beside the trace that the request belongs to.
+ * Propagates SLF4J MDC values from the thread that enqueues a job to the thread that runs
+ * its handler. The values are stored with the job, in its trace context.
  */
 final class MdcInterceptor implements WorkhorseInterceptor {
 
@@ -55,7 +55,8 @@ final class MdcInterceptor implements WorkhorseInterceptor {
 	}
 
 	/**
-	 * Set the values. The worker restores the MDC after the attempt.
+	 * Put the stored values into the MDC. The worker restores the previous MDC after the
+	 * attempt.
 	 */
 	@Override
 	public <T> T aroundAttempt(JobContext job, Map<String, String> traceContext, Callable<T> proceed) throws Exception {

@@ -7,7 +7,7 @@ import org.springframework.boot.system.ApplicationPid;
 import org.springframework.core.env.Environment;
 
 /**
- * The name of a node that was given none.
+ * Builds the default name of a node, used if {@code workhorse.worker.name} is not set.
  */
 final class NodeName {
 
@@ -16,7 +16,7 @@ final class NodeName {
 
 	/**
 	 * Make a name from the application, the host and the process.
-	 * @param environment knows the name of the application
+	 * @param environment supplies the name of the application
 	 * @return for example {@code shop@web-1/4711}
 	 */
 	static String of(Environment environment) {

@@ -15,7 +15,8 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
  * Matches if the application has a {@link DataSource} for jobs. {@link ConditionalOnBean}
- * alone misses a marked one that is not a default candidate.
+ * alone misses a bean that is annotated with {@link WorkhorseDataSource} but is not a
+ * default candidate.
  */
 final class OnJobDataSourceCondition extends AnyNestedCondition {
 
@@ -40,7 +41,8 @@ final class OnJobDataSourceCondition extends AnyNestedCondition {
 	}
 
 	/**
-	 * Looks for the mark without creating a bean.
+	 * Matches if a {@code DataSource} bean has the {@link WorkhorseDataSource}
+	 * annotation. The check creates no bean.
 	 */
 	static final class AnnotatedCondition implements Condition {
 

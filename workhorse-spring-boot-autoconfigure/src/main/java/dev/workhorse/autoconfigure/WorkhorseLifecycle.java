@@ -10,10 +10,11 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Runs jobs in the default phase, which is the highest, so handlers can use the web
- * server and the connection pools until they have ended. The application's beans in that
- * phase stop earlier, and may await jobs or tell handlers to finish.
- * {@link CallersLifecycle} stops the rest.
+ * Starts and stops the worker with the application context. It uses the default lifecycle
+ * phase, which starts last and stops first, so handlers can use the web server and the
+ * connection pools until they have ended. The application's own beans in the same phase
+ * stop before the worker, so they can still await jobs or tell handlers to finish.
+ * {@link CallersLifecycle} stops the rest of Workhorse later.
  */
 final class WorkhorseLifecycle implements SmartLifecycle, DisposableBean {
 
@@ -36,7 +37,8 @@ final class WorkhorseLifecycle implements SmartLifecycle, DisposableBean {
 		}
 	}
 
-	// Stops on the calling thread, so the timeout of the phase does not apply.
+	// Stops synchronously on the calling thread, so
+	// spring.lifecycle.timeout-per-shutdown-phase does not cut the grace period short.
 	@Override
 	public void stop() {
 		this.workhorse.stopWorker(this.grace);
@@ -47,7 +49,8 @@ final class WorkhorseLifecycle implements SmartLifecycle, DisposableBean {
 		return this.workhorse.isRunning();
 	}
 
-	// A context whose start failed half way destroys its beans without stopping them.
+	// If the startup fails halfway, Spring destroys the beans without calling stop(), so
+	// stop here as well.
 	@Override
 	public void destroy() {
 		this.workhorse.stop(this.grace);

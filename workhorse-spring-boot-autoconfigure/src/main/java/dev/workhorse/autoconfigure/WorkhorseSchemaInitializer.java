@@ -11,12 +11,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.InitializingBean;
 
 /**
- * Prepares the schema as soon as it is created. A database initializer like the
- * application's own migrations, so that every bean that uses the database comes after it.
+ * Creates or checks Workhorse's schema as soon as this bean is initialized. It counts as
+ * a database initializer, like the application's own migrations, so Spring Boot creates
+ * every bean that uses the database after it.
  */
 final class WorkhorseSchemaInitializer implements InitializingBean {
 
-	/** Preparing a schema needs no codec, and the default one is slow to create. */
+	/**
+	 * A placeholder codec. Preparing a schema needs no codec, and the default codec is
+	 * slow to create.
+	 */
 	static final PayloadCodec NO_CODEC = new PayloadCodec() {
 
 		@Override
@@ -35,8 +39,9 @@ final class WorkhorseSchemaInitializer implements InitializingBean {
 
 	/**
 	 * Create an initializer.
-	 * @param workhorse knows the schema; not the one that accepts and runs jobs, whose
-	 * codec and listeners may themselves need a prepared database
+	 * @param workhorse a separate instance that only prepares the schema; the main
+	 * instance cannot be used, because its codec and listeners may themselves need a
+	 * prepared database
 	 */
 	WorkhorseSchemaInitializer(Workhorse workhorse) {
 		this.workhorse = workhorse;
@@ -45,8 +50,8 @@ final class WorkhorseSchemaInitializer implements InitializingBean {
 	@Override
 	public void afterPropertiesSet() {
 		if (this.workhorse.hasStores()) {
-			// each is prepared when it starts or is first used, since the list may come
-			// from a table
+			// Each job store prepares its schema when it starts or is first used, because
+			// the list of stores may itself come from a database table.
 			return;
 		}
 		try {

@@ -7,8 +7,9 @@ import org.springframework.boot.sql.init.dependency.DatabaseInitializerDetector;
 import org.springframework.core.Ordered;
 
 /**
- * Makes beans that use the database wait for the schema of the jobs, which in turn waits
- * for the application's own migrations.
+ * Tells Spring Boot that {@link WorkhorseSchemaInitializer} initializes the database, so
+ * that beans which use the database wait for Workhorse's schema. The lowest precedence
+ * makes it run after the application's own migrations.
  */
 final class WorkhorseSchemaInitializerDetector extends AbstractBeansOfTypeDatabaseInitializerDetector
 		implements DatabaseInitializerDetector {

@@ -16,7 +16,8 @@ import org.springframework.test.context.TestContextAnnotationUtils;
 
 /**
  * Turns the attributes of {@link AutoConfigureWorkhorse} into properties. Spring Boot's
- * {@code @PropertyMapping} cannot, because 3.5 and 4 have it in different packages.
+ * {@code @PropertyMapping} cannot be used, because 3.5 and 4 have it in different
+ * packages.
  */
 final class AnnotationPropertiesFactory implements ContextCustomizerFactory {
 
@@ -31,7 +32,8 @@ final class AnnotationPropertiesFactory implements ContextCustomizerFactory {
 		Map<String, Object> properties = new HashMap<>();
 		properties.put(OwnSchema.WORKERS, annotation.workers());
 		properties.put("spring.test.database.replace", annotation.replaceDatabase());
-		// the default must not override the property, which applies to all tests
+		// Set the property only if the attribute is true, so that the default of false
+		// does not override a workhorse.test.strict that is set for all tests.
 		if (annotation.strict()) {
 			properties.put(OwnSchema.STRICT, true);
 		}
@@ -39,7 +41,8 @@ final class AnnotationPropertiesFactory implements ContextCustomizerFactory {
 	}
 
 	/**
-	 * Test classes with equal properties share a context.
+	 * Adds the properties to a test context. It is a record, so that test classes with
+	 * equal properties share a cached context.
 	 */
 	private record AnnotationProperties(Map<String, Object> properties) implements ContextCustomizer {
 

@@ -24,7 +24,8 @@ final class AutoCommitDataSource extends DelegatingDataSource implements Infrast
 	public Connection getConnection() throws SQLException {
 		Connection connection = super.getConnection();
 		try {
-			// the pool restores its setting when it gets the connection back
+			// No need to undo this: the pool resets auto-commit when the connection is
+			// returned.
 			connection.setAutoCommit(true);
 			return connection;
 		}

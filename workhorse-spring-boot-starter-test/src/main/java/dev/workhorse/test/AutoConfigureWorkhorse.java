@@ -23,22 +23,22 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 public @interface AutoConfigureWorkhorse {
 
 	/**
-	 * Whether worker threads run the jobs as in production, and the clock continues. Then
-	 * wait with {@link JobTester#awaitDone()}.
+	 * Whether worker threads run the jobs as in production, and the job store's clock
+	 * runs in real time. With workers, wait for jobs with {@link JobTester#awaitDone()}.
 	 * @return whether there are worker threads; by default only the test runs jobs
 	 */
 	boolean workers() default false;
 
 	/**
-	 * Whether the test fails where {@link JobTester} cannot run a job as a worker would.
+	 * Whether the test fails if {@link JobTester} cannot run a job as a worker would.
 	 * Handlers then run on a thread of their own, without the test's user, request or
 	 * other thread-local state. Set {@code workhorse.test.strict=true} to turn this on
 	 * for all tests.
 	 * <p>
 	 * The test then fails if a job runs in a queue that the application does not serve,
 	 * if jobs exceed a rate limit, if {@code run(payload)} stops at a wait or awaits an
-	 * event that the test has just emitted, or if a job's rollback undoes a {@code
-	 * REQUIRES_NEW} transaction that would stay committed on a worker.
+	 * event that the test has just emitted, or if a job's rollback undoes a
+	 * {@code REQUIRES_NEW} transaction that would stay committed on a worker.
 	 * @return whether to be strict; by default, differences are logged as warnings
 	 */
 	boolean strict() default false;

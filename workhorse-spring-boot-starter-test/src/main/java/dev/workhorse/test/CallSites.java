@@ -13,15 +13,17 @@ import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the line of the application that a handler has reached, to name a {@link Point}.
+ * Finds the line of application code that a handler is currently executing, to describe a
+ * crash {@link Point}.
  */
 final class CallSites {
 
 	private static final StackWalker STACK = StackWalker.getInstance(Option.RETAIN_CLASS_REFERENCE);
 
-	private static final String CORE = codeLocation(Queue.class);
+	private static final String CORE_LOCATION = codeLocation(Queue.class);
 
-	private static final Set<String> WORKHORSE = Stream.of(Queue.class, WorkhorseAutoConfiguration.class, Point.class)
+	private static final Set<String> WORKHORSE_LOCATIONS = Stream
+		.of(Queue.class, WorkhorseAutoConfiguration.class, Point.class)
 		.map(CallSites::codeLocation)
 		.collect(Collectors.toUnmodifiableSet());
 
@@ -41,16 +43,16 @@ final class CallSites {
 						(inCore) ? callee + "()" : null);
 			}
 			callee = frame.getMethodName();
-			inCore |= codeLocation(frame.getDeclaringClass()).equals(CORE);
+			inCore |= codeLocation(frame.getDeclaringClass()).equals(CORE_LOCATION);
 		}
 		return new Site("", null);
 	}
 
-	// The application's classes are in a directory, or in a jar of another of its
-	// modules.
+	// Application classes are loaded from a directory, or from the jar of another module
+	// with the same root package as the test.
 	private boolean isOfApplication(StackFrame frame) {
 		String codeLocation = codeLocation(frame.getDeclaringClass());
-		return frame.getLineNumber() > 0 && !WORKHORSE.contains(codeLocation)
+		return frame.getLineNumber() > 0 && !WORKHORSE_LOCATIONS.contains(codeLocation)
 				&& ((codeLocation.startsWith("file:") && codeLocation.endsWith("/"))
 						|| frame.getClassName().startsWith(this.rootPackage));
 	}
@@ -61,7 +63,7 @@ final class CallSites {
 	}
 
 	/**
-	 * Where a handler is.
+	 * The current position of a handler in the application's code.
 	 *
 	 * @param line as in " at Billing.java:21"; empty outside the application's code
 	 * @param workhorseCall the method of Workhorse that this line has called, if any

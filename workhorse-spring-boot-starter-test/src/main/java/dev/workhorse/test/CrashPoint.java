@@ -1,8 +1,8 @@
 package dev.workhorse.test;
 
 /**
- * Lets the fake of another system add points to a {@link CrashTest}, which cannot see the
- * calls to that system by itself.
+ * Lets a fake of an external system add crash points to a {@link CrashTest}, which cannot
+ * detect the calls to that system by itself.
  */
 public final class CrashPoint {
 
@@ -10,9 +10,10 @@ public final class CrashPoint {
 	}
 
 	/**
-	 * Pass a point at which the calling handler can die. If it does, or already has, this
-	 * throws an {@code Error}, which you must not catch. Outside a crash test, and on any
-	 * other thread than the handler's, it does nothing.
+	 * Declare a point at which a crash test can kill the calling handler. If the handler
+	 * is killed here, or was killed earlier, this method throws an {@code Error}, which
+	 * you must not catch. Outside a crash test, and on any other thread than the
+	 * handler's, it does nothing.
 	 * @param description where the handler is, such as {@code "before the charge"}
 	 */
 	public static void reach(String description) {

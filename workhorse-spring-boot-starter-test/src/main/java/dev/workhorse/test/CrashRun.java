@@ -12,8 +12,8 @@ import dev.workhorse.test.Point.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a crash test. Lists the points that its jobs pass, up to the one at which
- * they crash.
+ * One run of a crash test. It records the crash points that its jobs pass, up to the
+ * point at which it kills a handler.
  */
 final class CrashRun extends CrashHook {
 
@@ -39,7 +39,8 @@ final class CrashRun extends CrashHook {
 	}
 
 	/**
-	 * Bind work to this thread's run, if any, so that it can run on another thread.
+	 * Wrap work so that it belongs to this thread's crash run, if there is one, even when
+	 * it executes on another thread.
 	 */
 	static IntSupplier bind(IntSupplier work) {
 		CrashHook run = ofThread();
@@ -82,7 +83,7 @@ final class CrashRun extends CrashHook {
 	}
 
 	/**
-	 * The attempt that has crashed, {@code null} if none has.
+	 * The attempt that this run has killed, or {@code null} if it has killed none yet.
 	 */
 	@Nullable CrashedAttempt crashedAttempt() {
 		return this.crashedAttempt;
@@ -92,8 +93,8 @@ final class CrashRun extends CrashHook {
 	 * An attempt that has crashed.
 	 *
 	 * @param job its job
-	 * @param stack how its handler came to the point, whose line may be in a shared
-	 * method or a fake
+	 * @param stack the stack trace at the crash, which helps because the point's line may
+	 * be in a shared method or a fake
 	 */
 	record CrashedAttempt(JobContext job, Throwable stack) {
 	}

@@ -13,9 +13,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Use instead of {@code @Test} to check that jobs survive the death of their node. The
- * test runs once without a crash, and then once for each point at which its jobs can be
- * cut off. There, the handler dies, its open transaction rolls back, and the same call of
- * the {@link JobTester} runs the job again. The test's own assertions decide.
+ * test runs once without a crash, and then once for each crash point, which is a place at
+ * which a handler can be killed. At that point the handler dies, its open transaction
+ * rolls back, and the same call of the {@link JobTester} runs the job again. The test's
+ * own assertions decide whether the outcome is correct.
  * <p>
  * Points lie before and after each commit and each statement outside a transaction, after
  * the work of a step, and after the handler. A fake can add a {@link CrashPoint}. Only
@@ -26,10 +27,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * method. A crash test is always {@linkplain AutoConfigureWorkhorse#strict() strict}, and
  * fails if it runs no job.
  * <p>
- * Make the test transactional, or empty your tables before each run, as a handler with
- * {@code REQUIRES_NEW} requires. Jobs that run before the test method do not crash, and a
- * {@code DataSource} that is not a bean has no points. Each run has one crash, which uses
- * up an attempt, and the jobs of a crashed batch run again one by one.
+ * Make the test transactional, or empty your tables before each run, which is necessary
+ * if a handler uses {@code REQUIRES_NEW}. Jobs that run before the test method do not
+ * crash, and a {@code DataSource} that is not a bean has no points. Each run has one
+ * crash, which uses up an attempt, and the jobs of a crashed batch run again one by one.
  */
 @Target({ ElementType.METHOD, ElementType.ANNOTATION_TYPE })
 @Retention(RetentionPolicy.RUNTIME)
@@ -40,13 +41,15 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 public @interface CrashTest {
 
 	/**
-	 * The only point to crash at, for debugging. A failure names its number.
+	 * The number of the only crash point to test, for debugging. The message of a failed
+	 * run names the number of its point.
 	 * @return the number of the point, from 1; by default 0, for all points
 	 */
 	int at() default 0;
 
 	/**
-	 * How many points the test may have. With more, it fails after its first run.
+	 * The maximum number of crash points. A test with more points fails after its first
+	 * run.
 	 * @return the maximum; by default 200
 	 */
 	int maxPoints() default 200;

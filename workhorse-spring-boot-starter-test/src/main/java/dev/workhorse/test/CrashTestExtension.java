@@ -20,7 +20,8 @@ import org.opentest4j.TestAbortedException;
 import org.springframework.util.Assert;
 
 /**
- * Runs a {@link CrashTest} once to list its points, and then once for each of them.
+ * Runs a {@link CrashTest} once to collect its crash points, and then once for each
+ * point.
  */
 final class CrashTestExtension implements TestTemplateInvocationContextProvider {
 
@@ -37,7 +38,8 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 		if (test.at() > 0) {
 			return Stream.of(new CrashingRun(test.at(), null));
 		}
-		// Lazy: JUnit takes the next element after it has run the previous one.
+		// The stream is lazy, and JUnit takes the next element only after it has run the
+		// previous one. So the points are known when the second element is needed.
 		CountingRun counting = new CountingRun(test.maxPoints());
 		return Stream.iterate(0, (number) -> number <= counting.last(), (number) -> number + 1)
 			.map((number) -> (number == 0) ? counting : new CrashingRun(number, counting.points));
@@ -45,7 +47,7 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 
 	/**
 	 * Run the test method.
-	 * @return what it has thrown
+	 * @return the exception that the test threw, or {@code null}
 	 */
 	private static @Nullable Throwable failureOf(InvocationInterceptor.Invocation<?> test, CrashRun run) {
 		AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
@@ -62,20 +64,24 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 	}
 
 	/**
-	 * The run without a crash.
+	 * The first run of a crash test, which has no crash and collects the crash points.
 	 */
 	private static final class CountingRun implements TestTemplateInvocationContext, InvocationInterceptor {
 
 		private final int maxPoints;
 
-		/** Empty if this run has failed, and {@code null} if it was not selected. */
+		/**
+		 * The collected crash points. The list is empty if this run has failed, and
+		 * {@code null} if this run was skipped.
+		 */
 		private volatile @Nullable List<Point> points;
 
 		CountingRun(int maxPoints) {
 			this.maxPoints = maxPoints;
 		}
 
-		// An IDE that repeats one failed run skips this one, and must still find its own.
+		// The number of the last crash run. An IDE that repeats one failed run skips the
+		// counting run, so without points, offer all possible numbers.
 		int last() {
 			List<Point> counted = this.points;
 			return (counted != null) ? counted.size() : this.maxPoints;
@@ -116,7 +122,7 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 	}
 
 	/**
-	 * A run with a crash.
+	 * A run of a crash test that kills the handler at one crash point.
 	 *
 	 * @param number the number of its point, from 1
 	 * @param counted all points, {@code null} if they were not counted
@@ -157,7 +163,8 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 			}
 		}
 
-		// By its place rather than its number, since jobs may run in another order.
+		// Matches the point by its identity and visit count rather than by its number,
+		// because jobs may run in another order than in the counting run.
 		private boolean isReached(List<Point> passed) {
 			if (this.counted == null) {
 				return passed.size() == this.number;
@@ -167,7 +174,8 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 		}
 
 		/**
-		 * Whether a call of Workhorse was made, but needed fewer statements this time.
+		 * Whether this run missed its point only because the same call of Workhorse
+		 * needed fewer SQL statements than in the counting run.
 		 */
 		private boolean neededFewerStatements(List<Point> passed) {
 			if (this.counted == null) {

@@ -4,7 +4,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports where a test does not run a job as a worker would.
+ * Reports the cases in which a test runs a job differently than a real worker would.
  *
  * @param configuredAsStrict whether a difference fails every test, and not only crash
  * tests
@@ -14,7 +14,8 @@ record Differences(boolean configuredAsStrict) {
 	private static final Logger logger = LoggerFactory.getLogger(JobTester.class);
 
 	/**
-	 * Whether a difference fails the current test; otherwise it is logged.
+	 * Whether a difference from a real worker fails the current test, instead of being
+	 * logged.
 	 */
 	boolean strict() {
 		return this.configuredAsStrict || CrashRun.isActive();

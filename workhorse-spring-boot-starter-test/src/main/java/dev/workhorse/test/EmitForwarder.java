@@ -6,8 +6,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Supplies the function {@code emit} in the schema that {@value OwnSchema#EMIT} names,
- * and passes its calls on to the schema of a test. It never replaces the function of a
+ * Creates the SQL function {@code emit} in the schema that {@value OwnSchema#EMIT} names,
+ * as a stub that forwards to the test's own schema. It never replaces the function of a
  * real job store.
  */
 final class EmitForwarder {
@@ -20,7 +20,10 @@ final class EmitForwarder {
 
 	private static final String BODY_START = "begin return ";
 
-	/** Other test processes may share the database. */
+	/**
+	 * Creates the stub under an advisory lock, because other test processes may share the
+	 * database.
+	 */
 	private static final String CREATE = """
 			do $$ begin
 			  perform pg_advisory_xact_lock(hashtextextended('workhorse test emit', 0));
@@ -64,7 +67,7 @@ final class EmitForwarder {
 	}
 
 	/**
-	 * Send calls to this schema from now on.
+	 * Make the stub forward to this test context's schema from now on.
 	 */
 	void forward() {
 		String found = this.jdbc.queryForObject(sql(FIND_BODY), String.class);
@@ -87,7 +90,7 @@ final class EmitForwarder {
 	}
 
 	/**
-	 * Remove the function, unless another test context or a real store has taken it over.
+	 * Drop the stub, unless another test context or a real job store has replaced it.
 	 */
 	void stop() {
 		this.jdbc.execute(sql(DROP));

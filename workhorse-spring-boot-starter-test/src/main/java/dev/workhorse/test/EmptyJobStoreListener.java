@@ -8,11 +8,15 @@ import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestExecutionListener;
 
 /**
- * Empties the job store before each test, as jobs that were committed outlive theirs.
+ * Empties the job store before each test, because committed jobs would otherwise remain
+ * from the previous test.
  */
 final class EmptyJobStoreListener implements TestExecutionListener, Ordered {
 
-	/** Before the transaction of the test begins, which is at 4000. */
+	/**
+	 * Runs before Spring's {@code TransactionalTestExecutionListener} (order 4000) begins
+	 * the test's transaction.
+	 */
 	private static final int ORDER = 3_900;
 
 	@Override

@@ -26,7 +26,8 @@ final class FreshThread {
 					return task.get();
 				}
 				catch (InterruptedException ex) {
-					// keep waiting, because the work may be using the test's connection
+					// Pass the interrupt on but keep waiting, because the work may still
+					// be using the test's connection.
 					interrupted = true;
 					thread.interrupt();
 				}

@@ -19,8 +19,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /**
- * Auto-configuration for a {@link JobTester} in test contexts. An application that is
- * started from test code in another way is left as it is.
+ * Auto-configuration for a {@link JobTester} in test contexts. An application that test
+ * code starts without Spring's test framework is not affected.
  */
 @AutoConfiguration(after = WorkhorseAutoConfiguration.class)
 @ConditionalOnProperty(OwnSchema.NAME)

@@ -10,8 +10,9 @@ import dev.workhorse.runtime.WorkhorseBuilder;
 import org.springframework.core.Ordered;
 
 /**
- * Remembers the owners with which a test has used its keys. The job store keeps only a
- * hash of owner and key.
+ * Remembers the owners ({@code Idempotency.owner}) that a test has used with each key, so
+ * that assertions can find a job by the key alone. The job store keeps only a hash of
+ * owner and key.
  */
 final class KeyOwners implements WorkhorseCustomizer, Ordered {
 
@@ -19,7 +20,8 @@ final class KeyOwners implements WorkhorseCustomizer, Ordered {
 
 	@Override
 	public int getOrder() {
-		// later lookups are asked only about keys that earlier ones do not know
+		// Register first, to see every key: later lookups are asked only about keys that
+		// earlier ones do not know.
 		return Ordered.HIGHEST_PRECEDENCE;
 	}
 

@@ -58,7 +58,8 @@ final class ManualAwait implements BeanPostProcessor {
 	}
 
 	/**
-	 * Whether the call fails in production. Only the test's own transaction is allowed.
+	 * Whether {@code await} would refuse this call in production, because of its timeout
+	 * or an open transaction. The test's own transaction does not count.
 	 */
 	private boolean isRefused(Duration timeout) {
 		boolean testTransaction = org.springframework.test.context.transaction.TestTransaction.isActive();
@@ -78,7 +79,8 @@ final class ManualAwait implements BeanPostProcessor {
 			throw unfinished(jobId, timeout);
 		}
 		catch (JobNotSucceededException ex) {
-			// the poller has its own connection, which does not see the test's jobs
+			// await polls on its own connection, which cannot see the test's uncommitted
+			// jobs. A job that it reports as missing may therefore just be unfinished.
 			boolean uncommitted = ex.state() == null && this.workhorse.getObject().jobs().find(ex.jobId()).isPresent();
 			throw (uncommitted) ? unfinished(jobId, timeout) : ex;
 		}

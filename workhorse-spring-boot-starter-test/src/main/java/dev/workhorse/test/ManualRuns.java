@@ -19,14 +19,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs jobs for a {@link JobTester}, and reports where a worker would have done
- * otherwise.
+ * Runs jobs for a {@link JobTester}, and reports where a real worker would have behaved
+ * differently.
  */
 final class ManualRuns {
 
 	private static final Logger logger = LoggerFactory.getLogger(JobTester.class);
 
-	/** More runs in one call suggest jobs that enqueue each other forever. */
+	/**
+	 * The limit on job runs in one call. Reaching it suggests jobs that enqueue each
+	 * other forever.
+	 */
 	private static final int MAX_RUNS = 5_000;
 
 	private final Workhorse workhorse;
@@ -49,7 +52,8 @@ final class ManualRuns {
 	}
 
 	/**
-	 * Provide the thread and the connections on which the other methods run jobs.
+	 * Run work on the thread and with the connections that imitate a worker. The other
+	 * methods of this class must be called inside this work.
 	 */
 	int asWorker(IntSupplier work) {
 		if (this.stores.hasWorkers()) {
@@ -61,7 +65,8 @@ final class ManualRuns {
 	}
 
 	/**
-	 * Run jobs and move the clock until none is due by the given time.
+	 * Run due jobs and advance the clock, until the clock has reached {@code end} and no
+	 * job is due.
 	 */
 	int runUntil(Instant end, Consumer<JobRun> check) {
 		Set<String> reported = new HashSet<>();
@@ -88,7 +93,8 @@ final class ManualRuns {
 		}
 	}
 
-	// Also in a strict test, because a worker does the same.
+	// Only warns, even in a strict test, because a real worker leaves such signals unread
+	// too.
 	private void warnOfUnreadSignals(JobRun run) {
 		UnreadSignals.describe(this.workhorse, run.jobId())
 			.ifPresent(
@@ -119,7 +125,8 @@ final class ManualRuns {
 		UUID jobId = this.workhorse.queue().enqueue(type, payload, EnqueueOptions.withoutKey());
 		try {
 			if (!this.differences.strict()) {
-				// emitting first is the only way to give such a call its events
+				// Let the job see events that the test emitted earlier. The job exists
+				// only during this call, so the test has no chance to emit them later.
 				this.stores.current().admitEarlierEvents(jobId);
 			}
 			JobRun run = runNow(jobId);

@@ -10,24 +10,28 @@ import org.springframework.test.context.MergedContextConfiguration;
 
 /**
  * Gives each test context a schema of its own, whatever the application configures, and
- * no thread that counts the jobs in it. All instances are equal, so that test classes
- * share a context; the name is made with it.
+ * disables the background counting of jobs for metrics. All instances are equal, so that
+ * test classes can share a cached context. The schema name is generated when the context
+ * is created.
  */
 record OwnSchema() implements ContextCustomizer {
 
-	/** How the names of the schemas begin. */
+	/** The prefix of the names of test schemas. */
 	static final String PREFIX = "workhorse_test_";
 
-	/** The property that only test contexts have. */
+	/** The property with the name of the test schema. It is set only in test contexts. */
 	static final String NAME = "workhorse.test.schema";
 
 	/** The property with the schema in which the application's SQL calls {@code emit}. */
 	static final String EMIT = "workhorse.test.emit-schema";
 
-	/** The property that asks for worker threads. */
+	/** The property that enables worker threads in a test. */
 	static final String WORKERS = "workhorse.test.workers";
 
-	/** The property that fails tests where they differ from a worker. */
+	/**
+	 * The property that makes a test fail if it runs a job differently than a worker
+	 * would.
+	 */
 	static final String STRICT = "workhorse.test.strict";
 
 	@Override

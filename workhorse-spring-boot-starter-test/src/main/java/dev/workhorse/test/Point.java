@@ -3,7 +3,7 @@ package dev.workhorse.test;
 import java.util.List;
 
 /**
- * A place at which a handler can die.
+ * A crash point: a place at which a crash test can kill a handler.
  *
  * @param jobType the type of its job
  * @param handler the handler of that job, such as its method
@@ -14,16 +14,16 @@ import java.util.List;
 record Point(String jobType, String handler, Kind kind, String event, String line) {
 
 	/**
-	 * Identify the place across the runs of a test. Names that the application chooses
-	 * are left out, because they may contain generated ids.
+	 * Return a value that identifies this point across the runs of a test. Names that the
+	 * application chooses are left out, because they may contain generated ids.
 	 */
 	List<Object> identity() {
 		return List.of(this.jobType, this.kind, (this.kind == Kind.NAMED) ? "" : this.event, this.line);
 	}
 
 	/**
-	 * Describe the place for a failure. Without a line, only the handler leads to the
-	 * code.
+	 * Describe this point for a failure message. If the line is unknown, name the
+	 * handler, so that the reader can find the code.
 	 */
 	String describe() {
 		return (this.line.isEmpty()) ? "%s (%s)".formatted(this, this.handler) : toString();
@@ -35,18 +35,25 @@ record Point(String jobType, String handler, Kind kind, String event, String lin
 	}
 
 	/**
-	 * The kinds of points.
+	 * The kinds of crash points.
 	 */
 	enum Kind {
 
-		/** A commit, a statement of the application, or the end of the handler. */
+		/**
+		 * A commit, a SQL statement of the application, or the end of the handler. Every
+		 * run passes these points.
+		 */
 		FIXED,
 
-		/** The work of a step, or a point that a fake has added. */
+		/**
+		 * The end of a step's work, or a point that a fake has added with
+		 * {@link CrashPoint}. The application chooses the name.
+		 */
 		NAMED,
 
 		/**
-		 * A statement of Workhorse, which needs fewer of them once its caches are warm.
+		 * A SQL statement of Workhorse itself. Such a point may be missing in a later
+		 * run, because Workhorse needs fewer statements once its caches are warm.
 		 */
 		INTERNAL
 

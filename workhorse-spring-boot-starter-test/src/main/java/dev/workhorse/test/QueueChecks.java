@@ -16,7 +16,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.core.env.Environment;
 
 /**
- * Tells whether the settings of its queue would have kept a worker from starting a job.
+ * Checks whether a queue's settings would have kept a real worker from starting a job
+ * that the test has run.
  */
 final class QueueChecks {
 
@@ -35,7 +36,8 @@ final class QueueChecks {
 	}
 
 	/**
-	 * Describe why a worker would not have started a job that has just run.
+	 * If a real worker would not have started the job that the test has just run,
+	 * describe why.
 	 */
 	Optional<String> findDifference(UUID jobId) {
 		return this.stores.current().queueOf(jobId).map((queue) -> findDifference(jobId, queue));

@@ -14,8 +14,8 @@ import org.postgresql.core.BaseConnection;
 import org.postgresql.core.TransactionState;
 
 /**
- * A connection whose transactions are {@link Savepoints}. With auto-commit, each
- * statement is one.
+ * A connection that imitates transactions with {@link Savepoints} on the test's
+ * connection. With auto-commit, each statement gets its own savepoint.
  */
 final class SavepointConnection implements InvocationHandler {
 
@@ -57,16 +57,17 @@ final class SavepointConnection implements InvocationHandler {
 				end().rollback();
 			}
 			case "setTransactionIsolation/1" -> {
-				// too late, as the transaction of the test has begun
+				// Ignored: the isolation level cannot change, because the test's
+				// transaction has already begun.
 			}
 			default -> {
-				return answer(proxy, method, arguments);
+				return invokeWithResult(proxy, method, arguments);
 			}
 		}
 		return null;
 	}
 
-	private @Nullable Object answer(Object proxy, Method method, Object[] arguments) throws Throwable {
+	private @Nullable Object invokeWithResult(Object proxy, Method method, Object[] arguments) throws Throwable {
 		Connection target = this.savepoints.connection();
 		return switch (method.getName()) {
 			case "getAutoCommit" -> this.autoCommit;
@@ -88,10 +89,12 @@ final class SavepointConnection implements InvocationHandler {
 			return call(target, unwrap, type);
 		}
 		if (!BaseConnection.class.equals(type[0]) || !transaction().isIdle()) {
-			// the caller may write through the driver's own API, such as COPY
+			// Enter the transaction first, because the caller may write through the
+			// driver's own API, such as COPY.
 			return execute(target, unwrap, type);
 		}
-		// The driver would report the test's transaction, which has always begun.
+		// Report the state of the imitated transaction. The driver would report the
+		// test's transaction, which is always open.
 		return proxy(BaseConnection.class,
 				(proxy, method, arguments) -> (method.getName().equals("getTransactionState") && transaction().isIdle())
 						? TransactionState.IDLE : call(execute(target, unwrap, type), method, arguments));
@@ -141,7 +144,7 @@ final class SavepointConnection implements InvocationHandler {
 
 	private Transaction transaction() {
 		if (this.transaction == null) {
-			// the driver, too, ignores read-only with auto-commit
+			// Like the PostgreSQL driver, ignore read-only in auto-commit mode.
 			this.transaction = this.savepoints.begin(this.readOnly && !this.autoCommit);
 		}
 		return this.transaction;

@@ -17,20 +17,24 @@ import org.postgresql.util.PSQLState;
 /**
  * Imitates independent transactions with savepoints on the connection of a test.
  * <p>
- * Savepoints nest, so a rollback also undoes what was committed inside it. A transaction
- * therefore gives up its savepoint when another one needs the connection, unless it has
- * written. If it has, and then rolls back, the loss is noted.
+ * Savepoints nest, so a rollback also undoes what was committed inside it. An imitated
+ * transaction that has not written yet therefore releases its savepoint when another one
+ * needs the connection. If it has written, and later rolls back the commit of an inner
+ * transaction, this is reported as a difference from a real worker.
  */
 final class Savepoints {
 
-	/** PostgreSQL holds one such lock for each open savepoint that has written. */
+	/**
+	 * Counts the transactions and open savepoints of this session that have written.
+	 * PostgreSQL holds one {@code transactionid} lock for each of them.
+	 */
 	private static final String COUNT_WRITERS = "select count(*) from pg_locks where pid = pg_backend_pid() and locktype = 'transactionid'";
 
 	private final Connection connection;
 
 	private final Consumer<String> differences;
 
-	/** The transactions that have a savepoint, the innermost first. */
+	/** The imitated transactions that currently have a savepoint, the innermost first. */
 	private final Deque<Transaction> open = new ArrayDeque<>();
 
 	private final int writersOfTest;
@@ -42,7 +46,8 @@ final class Savepoints {
 	Savepoints(Connection connection, Consumer<String> differences) throws SQLException {
 		this.connection = connection;
 		this.differences = differences;
-		// makes the test's transaction a writer now, so that the count stays comparable
+		// Assign a transaction id to the test's transaction now, so that its lock is part
+		// of the baseline count and is not mistaken for a job's write.
 		execute("select pg_current_xact_id()");
 		this.writersOfTest = count(COUNT_WRITERS);
 		this.checksConstraints = count("select count(*) from pg_trigger where tgdeferrable") > 0
@@ -76,7 +81,8 @@ final class Savepoints {
 			execute("set constraints all immediate");
 		}
 		finally {
-			// no statement sets constraints back to their declared mode
+			// Roll back to restore the declared mode of the constraints, which no SQL
+			// statement can do.
 			this.connection.rollback(deferred);
 			this.connection.releaseSavepoint(deferred);
 		}
@@ -96,13 +102,16 @@ final class Savepoints {
 	}
 
 	/**
-	 * A transaction of a job.
+	 * An imitated transaction of a job, backed by a savepoint.
 	 */
 	final class Transaction {
 
 		private final boolean readOnly;
 
-		/** Its open savepoints, each with the number of nested commits before it. */
+		/**
+		 * The open savepoints of this transaction, each with the number of inner
+		 * transactions that had committed when it was set.
+		 */
 		private final Map<Savepoint, Integer> savepoints = new HashMap<>();
 
 		private @Nullable Savepoint start;
@@ -142,8 +151,8 @@ final class Savepoints {
 		}
 
 		/**
-		 * Whether it has neither written nor run a statement since it last had the
-		 * connection.
+		 * Whether this transaction currently has no savepoint and is not aborted, so that
+		 * there is nothing to commit or roll back.
 		 */
 		boolean isIdle() {
 			return this.start == null && this.aborted == null;
@@ -151,7 +160,8 @@ final class Savepoints {
 
 		private void releaseUnlessWritten() throws SQLException {
 			if (this.savepoints.size() > 1) {
-				// the application may still roll back to a savepoint of its own
+				// Keep our savepoint: releasing it would also release the application's
+				// own savepoints, to which it may still roll back.
 				return;
 			}
 			try {
@@ -187,8 +197,8 @@ final class Savepoints {
 				if (nested && hasWritten()) {
 					Savepoints.this.nestedCommits++;
 				}
-				// a nested check would also see the unfinished work of the outer
-				// transaction
+				// Check deferred constraints only at the outermost commit. A nested check
+				// would also see the unfinished work of the outer transaction.
 				if (!nested && Savepoints.this.checksConstraints && !this.readOnly && hasWritten()) {
 					checkConstraints();
 				}
@@ -196,8 +206,8 @@ final class Savepoints {
 			}
 			catch (SQLException ex) {
 				rollback();
-				// PostgreSQL answers the commit of an aborted transaction with a silent
-				// rollback
+				// Do not throw for an aborted transaction, because PostgreSQL also turns
+				// its commit into a silent rollback.
 				if (!PSQLState.IN_FAILED_SQL_TRANSACTION.getState().equals(ex.getSQLState())) {
 					throw ex;
 				}
@@ -226,7 +236,8 @@ final class Savepoints {
 
 		private void release() throws SQLException {
 			connection().releaseSavepoint(this.start);
-			// PostgreSQL has released all later savepoints, too
+			// PostgreSQL has also released all later savepoints, so forget the inner
+			// transactions as well.
 			while (this.start != null) {
 				Transaction released = Savepoints.this.open.pop();
 				released.start = null;

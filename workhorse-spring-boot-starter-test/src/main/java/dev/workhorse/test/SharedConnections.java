@@ -23,13 +23,16 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Lets the {@code DataSource}s of the application hand out views of the connection that a
- * test's transaction has, while the test runs jobs. In a crash test, it also watches the
- * connections of handlers.
+ * Proxies the application's {@code DataSource}s. While a test runs jobs, the proxies
+ * return views of the connection that belongs to the test's transaction. In a crash test,
+ * they also wrap the connections of handlers to detect crash points.
  */
 final class SharedConnections implements BeanPostProcessor {
 
-	/** What this thread shares, by the beans behind the proxies. */
+	/**
+	 * The test connections that are shared with jobs on this thread, keyed by the
+	 * original {@code DataSource} bean.
+	 */
 	private static final ThreadLocal<Map<Object, Savepoints>> SHARED = ThreadLocal.withInitial(Map::of);
 
 	private final Map<DataSource, Object> targets = new ConcurrentHashMap<>();
@@ -40,7 +43,8 @@ final class SharedConnections implements BeanPostProcessor {
 			return bean;
 		}
 		ProxyFactory factory = new ProxyFactory(bean);
-		// the application may ask for its own class
+		// Use a class proxy if possible, because the application may inject the
+		// DataSource by its concrete class.
 		factory.setProxyTargetClass(!Modifier.isFinal(bean.getClass().getModifiers()));
 		factory.addAdvice((MethodInterceptor) (invocation) -> {
 			Savepoints shared = SHARED.get().get(bean);
@@ -56,7 +60,8 @@ final class SharedConnections implements BeanPostProcessor {
 
 	private static @Nullable Object callShared(MethodInvocation invocation, Savepoints shared) throws Throwable {
 		String method = invocation.getMethod().getName();
-		// so that no effect waits for another session, which could not see its job
+		// Pose as a SingleConnectionDataSource, so that Workhorse does not store an
+		// effect through a second session, which could not see the uncommitted job.
 		if (method.equals("isWrapperFor") && SingleConnectionDataSource.class.equals(invocation.getArguments()[0])) {
 			return true;
 		}
@@ -64,8 +69,9 @@ final class SharedConnections implements BeanPostProcessor {
 	}
 
 	/**
-	 * Share the connections of the current transaction with some work.
-	 * @param differences told what the shared connections could not imitate
+	 * Wrap work so that it uses the connections of the current transaction.
+	 * @param differences receives a message for each behaviour of real transactions that
+	 * the shared connections could not imitate
 	 * @return the work, to be run on any thread
 	 */
 	IntSupplier share(IntSupplier work, Consumer<String> differences) {

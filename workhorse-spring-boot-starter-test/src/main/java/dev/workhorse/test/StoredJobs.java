@@ -13,7 +13,8 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.Page;
 
 /**
- * All jobs that a test has made, and how a failed assertion shows them.
+ * Reads all jobs that a test has created, and formats them for the message of a failed
+ * assertion.
  */
 final class StoredJobs {
 

@@ -5,7 +5,8 @@ import java.sql.Connection;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Explains to a test on another database, such as H2, how to go on.
+ * Fails a test that uses a database other than PostgreSQL, such as H2, with a message
+ * that explains what to do.
  */
 final class TestDatabaseCheck {
 

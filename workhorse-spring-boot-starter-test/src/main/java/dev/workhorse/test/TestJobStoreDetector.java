@@ -6,7 +6,8 @@ import org.springframework.boot.sql.init.dependency.AbstractBeansOfTypeDatabaseI
 import org.springframework.core.env.Environment;
 
 /**
- * Lets every bean that uses the database come after the {@link TestJobStores}.
+ * Tells Spring Boot that {@link TestJobStores} initializes the database, so that every
+ * bean that uses the database is created after it.
  */
 final class TestJobStoreDetector extends AbstractBeansOfTypeDatabaseInitializerDetector {
 
@@ -22,8 +23,9 @@ final class TestJobStoreDetector extends AbstractBeansOfTypeDatabaseInitializerD
 	}
 
 	/**
-	 * If initialization is deferred, Spring Boot makes every initializer wait for JPA,
-	 * whose detector has the order 0. Coming before it would close a cycle.
+	 * Order this detector after JPA's, which has the order 0, if
+	 * {@code spring.jpa.defer-datasource-initialization} is set. Spring Boot then makes
+	 * every initializer wait for JPA, so coming first would create a dependency cycle.
 	 */
 	@Override
 	public int getOrder() {

@@ -76,7 +76,8 @@ final class TestJobStores implements ApplicationListener<ContextRefreshedEvent>,
 		}
 	}
 
-	// Application runners may emit from SQL before the first test begins.
+	// Forward emit calls now, because application runners may emit events from SQL before
+	// the first test begins.
 	@Override
 	public void onApplicationEvent(ContextRefreshedEvent event) {
 		if (this.single != null) {
@@ -104,13 +105,15 @@ final class TestJobStores implements ApplicationListener<ContextRefreshedEvent>,
 	}
 
 	Instant now() {
-		// the test's transaction may have moved the clock
+		// Read the clock inside the test's transaction, if there is one, because that
+		// transaction may have advanced it.
 		return (TransactionSynchronizationManager.hasResource(this.application))
 				? current().now(new JdbcTemplate(this.application)) : current().now();
 	}
 
 	/**
-	 * Bind work to the current store, so that it can run on another thread.
+	 * Wrap work so that it runs in the current job store, even when it executes on
+	 * another thread.
 	 */
 	IntSupplier inCurrent(Workhorse workhorse, IntSupplier work) {
 		String name = (this.single != null) ? null : this.declared.getObject().current();
@@ -144,7 +147,8 @@ final class TestJobStores implements ApplicationListener<ContextRefreshedEvent>,
 		DataSource database = (this.workers || pool.equals(this.application)) ? pool : new TenantDatabase(pool);
 		String emitSchema = (this.emitSchema != null) ? Objects.requireNonNullElse(store.schema(), this.emitSchema)
 				: null;
-		// outside the test's transaction, whose rollback would drop the schema
+		// Create the schema on another thread, outside the test's transaction, whose
+		// rollback would drop it.
 		FreshThread.run(() -> {
 			this.byName.put(store.name(), new TestJobStore(database, own, emitSchema, this.workers));
 			return 1;
@@ -160,7 +164,7 @@ final class TestJobStores implements ApplicationListener<ContextRefreshedEvent>,
 	}
 
 	/**
-	 * The application's stores, moved to the schemas of the test.
+	 * The application's job stores, each redirected to a test schema.
 	 */
 	private final class InTestSchemas implements JobStores {
 
@@ -189,8 +193,8 @@ final class TestJobStores implements ApplicationListener<ContextRefreshedEvent>,
 	}
 
 	/**
-	 * A tenant's database, which jobs reach through the test's transaction if there is
-	 * one.
+	 * The {@code DataSource} of a tenant's database. While jobs run inside a test's
+	 * transaction, it returns that transaction's connection instead.
 	 */
 	private final class TenantDatabase extends DelegatingDataSource implements InfrastructureProxy {
 

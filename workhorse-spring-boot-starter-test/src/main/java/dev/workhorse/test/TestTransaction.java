@@ -15,10 +15,10 @@ import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ClassUtils;
 
 /**
- * Runs jobs inside the transaction of a test, if there is one. Jobs find no transaction
- * on the thread, as on that of a worker, but every connection they take is a view of the
- * test's. So they may commit, roll back and suspend transactions as they like, and the
- * test still rolls back everything.
+ * Runs jobs inside the transaction of a test, if there is one. As on a worker's thread,
+ * jobs see no active transaction. But every connection that they obtain is a view of the
+ * test's connection. Jobs can therefore commit, roll back and suspend transactions
+ * freely, and the test still rolls back everything.
  */
 final class TestTransaction {
 
@@ -53,7 +53,8 @@ final class TestTransaction {
 							+ "transaction managers; mark the one that the test uses with @Primary");
 		}
 		new TransactionTemplate(manager).executeWithoutResult(TransactionStatus::flush);
-		// reported afterwards, where no handler can catch them
+		// Collect the differences and report them after the jobs have run, so that no
+		// handler can catch the AssertionError.
 		Set<String> noted = new LinkedHashSet<>();
 		IntSupplier sharing = this.connections.share(work, noted::add);
 		try {
@@ -71,7 +72,8 @@ final class TestTransaction {
 		TransactionTemplate suspending = new TransactionTemplate(manager);
 		suspending.setPropagationBehavior(TransactionDefinition.PROPAGATION_NOT_SUPPORTED);
 		return Objects.requireNonNull(suspending.execute((status) -> {
-			// without it, all jobs would share connections and entities until the end
+			// Turn off transaction synchronization. Otherwise, all jobs would share one
+			// connection and persistence context until the last job has run.
 			TransactionSynchronizationManager.clearSynchronization();
 			try {
 				return work.getAsInt();
@@ -83,7 +85,8 @@ final class TestTransaction {
 	}
 
 	/**
-	 * What the test has read through JPA may be outdated once jobs have run.
+	 * Clears the test's JPA persistence contexts, because the entities in them may be
+	 * outdated once jobs have run.
 	 */
 	private static final class PersistenceContexts {
 

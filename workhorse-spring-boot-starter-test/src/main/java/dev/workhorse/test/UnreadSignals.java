@@ -13,7 +13,8 @@ import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.workflow.SentSignal;
 
 /**
- * Finds the signals that were accepted for a job, and that it has left unread for good.
+ * Finds the signals that were accepted for a job, but that the job never read before it
+ * succeeded.
  */
 final class UnreadSignals {
 
@@ -24,7 +25,8 @@ final class UnreadSignals {
 
 	static Optional<String> describe(Workhorse workhorse, UUID jobId) {
 		JobDetails job = workhorse.jobs().find(jobId).orElse(null);
-		// an erasure removes the steps that have read them
+		// Skip erased jobs: an erasure removes the steps that read the signals, so all
+		// signals would look unread.
 		if (job == null || job.state() != JobState.SUCCEEDED || job.erasure() != null) {
 			return Optional.empty();
 		}

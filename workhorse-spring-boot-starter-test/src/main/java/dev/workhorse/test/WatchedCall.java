@@ -8,8 +8,9 @@ import dev.workhorse.test.Point.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of a handler in a crash test. It dies by an {@code Error}, and again at every
- * later point, so a handler that catches the error gets no further.
+ * One call of a handler in a crash test. The crash is an {@code Error} that is thrown at
+ * a crash point, and again at every later point, so a handler that catches the error gets
+ * no further.
  */
 final class WatchedCall {
 
@@ -68,12 +69,14 @@ final class WatchedCall {
 	}
 
 	/**
-	 * Run a commit, or a statement that commits by itself, between two points.
-	 * @param what its name, such as "insert"
+	 * Run a commit, or an auto-committed statement, with one crash point before it and
+	 * one after it.
+	 * @param what the name of the operation, such as "insert"
 	 */
 	@Nullable Object commit(String what, Work work) throws Throwable {
 		if (this.committing) {
-			// one DataSource bean wraps another
+			// One DataSource bean wraps another, so the outer connection has already
+			// added the crash points for this commit.
 			return work.run();
 		}
 		Site site = this.sites.current();
@@ -104,7 +107,7 @@ final class WatchedCall {
 	}
 
 	/**
-	 * A call of JDBC.
+	 * A JDBC call to run.
 	 */
 	interface Work {
 
@@ -113,7 +116,7 @@ final class WatchedCall {
 	}
 
 	/**
-	 * Unwinds the handler.
+	 * The error that simulates the crash by unwinding the handler's stack.
 	 */
 	private static final class Crash extends Error {
 

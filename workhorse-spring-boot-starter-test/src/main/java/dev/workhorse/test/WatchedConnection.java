@@ -14,8 +14,8 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.jdbc.datasource.ConnectionProxy;
 
 /**
- * A connection that a handler has taken in a crash test. Its commits are points, and
- * after the crash it can only roll back.
+ * Wraps a connection that a handler has obtained in a crash test. Each commit gets crash
+ * points, and after the crash the connection can only roll back.
  */
 final class WatchedConnection implements InvocationHandler {
 
@@ -59,7 +59,8 @@ final class WatchedConnection implements InvocationHandler {
 		}
 		if (isWatched() && method.getName().equals("setAutoCommit") && this.call.isDead()
 				&& !this.target.getAutoCommit()) {
-			// turning it on would commit
+			// Roll back first, because turning auto-commit on would commit the work of
+			// the crashed handler.
 			this.target.rollback();
 		}
 		Object result = work.run();
@@ -81,7 +82,8 @@ final class WatchedConnection implements InvocationHandler {
 		};
 	}
 
-	// The application may keep the connection, or hand it to another thread.
+	// Only uses within the original handler call are watched, because the application may
+	// keep the connection or hand it to another thread.
 	private boolean isWatched() {
 		return this.call.equals(WatchedCall.current());
 	}

@@ -12,8 +12,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param action the action
  * @param outcome the outcome
  * @param by the recorded actor
- * @param jobId the retried job, the new job of a redrive, or the newer job that prevents
- * either
+ * @param jobId the retried job, the new job of a redrive, or the newer job because of
+ * which the retry or redrive was refused
  * @param jobs how many jobs a retry or a bulk action affected
  */
 public record ActionDescriptor(String action, String outcome, String by, @Nullable UUID jobId,

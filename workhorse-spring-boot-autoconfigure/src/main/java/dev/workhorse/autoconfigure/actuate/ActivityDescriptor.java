@@ -8,11 +8,12 @@ import dev.workhorse.operations.JobActivity;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
- * The last hour, minute by minute, for all nodes together. The current minute comes last.
+ * Request and job counts for each minute of the last hour, summed over all nodes. The
+ * current minute comes last.
  *
  * @param from when the first minute began
- * @param total the minutes of all queues together
- * @param queues the minutes of each queue
+ * @param total the counts of all queues together
+ * @param queues the counts of each queue
  * @param requests requests by the mode of their key and their outcome
  */
 public record ActivityDescriptor(Instant from, JobActivity.Minutes total, Map<String, JobActivity.Minutes> queues,

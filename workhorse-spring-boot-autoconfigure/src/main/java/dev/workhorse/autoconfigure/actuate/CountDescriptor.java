@@ -6,7 +6,7 @@ import dev.workhorse.operations.Jobs;
  * A count that may be capped.
  *
  * @param count the number, at most {@link Jobs#COUNT_LIMIT}
- * @param capped whether counting stopped there, so that there may be more
+ * @param capped whether counting stopped at that limit, so that there may be more
  */
 public record CountDescriptor(long count, boolean capped) {
 

@@ -74,7 +74,7 @@ final class JavaCalls {
 
 	/**
 	 * Remove the members that {@link Extended} added to a response or to the items of a
-	 * page, because Java callers cast them to the released descriptors.
+	 * page, because Java callers cast them to the public descriptor records.
 	 */
 	static @Nullable OperationResponseBody released(@Nullable OperationResponseBody body) {
 		Object descriptor = (body != null) ? descriptor(body) : null;

@@ -6,8 +6,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 
 /**
- * Auto-configuration that masks the key pepper in the {@code env} and {@code configprops}
- * endpoints.
+ * Auto-configuration that masks {@code workhorse.keys.pepper}, the secret for hashing
+ * keys, in the {@code env} and {@code configprops} endpoints.
  */
 @AutoConfiguration
 @ConditionalOnClass(SanitizingFunction.class)

@@ -22,8 +22,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Does on Spring Boot 3.5 what {@link WorkhorseHealthContributorAutoConfiguration} does
- * on Spring Boot 4.
+ * Registers the health indicator on Spring Boot 3.5, as
+ * {@link WorkhorseHealthContributorAutoConfiguration} does on Spring Boot 4.
  */
 @AutoConfiguration(after = WorkhorseAutoConfiguration.class)
 @ConditionalOnClass(name = Boot3HealthIndicator.INDICATOR)
@@ -33,8 +33,8 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @Import(AllIssues.class)
 final class Boot3HealthAutoConfiguration {
 
-	// Spring creates a FactoryBean early to learn its type, so it looks up its beans
-	// later.
+	// Spring creates a FactoryBean early to learn its type, so the dependencies are
+	// looked up lazily, through ObjectProvider.
 	@Bean
 	@ConditionalOnMissingBean(name = { "workhorseHealthIndicator", "workhorseHealthContributor" })
 	Boot3HealthIndicator<?> workhorseHealthContributor(ObjectProvider<Workhorse> workhorse,
@@ -44,7 +44,8 @@ final class Boot3HealthAutoConfiguration {
 	}
 
 	/**
-	 * Stands in for {@code @ConditionalOnEnabledHealthIndicator("workhorse")}.
+	 * Replaces {@code @ConditionalOnEnabledHealthIndicator("workhorse")}, which is in
+	 * another package in Spring Boot 3.5.
 	 */
 	static final class IndicatorEnabled implements Condition {
 

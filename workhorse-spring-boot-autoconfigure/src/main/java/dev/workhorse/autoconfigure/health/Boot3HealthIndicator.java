@@ -22,8 +22,8 @@ import org.springframework.util.ClassUtils;
  * Reports {@link WorkhorseHealth} to Spring Boot 3.5. It uses reflection, because this
  * module is compiled against Spring Boot 4, which has moved the health types.
  *
- * @param <T> left open, so that Spring calls {@link #getObjectType()} even after
- * ahead-of-time processing
+ * @param <T> deliberately not bound to a type, so that Spring calls
+ * {@link #getObjectType()} even after ahead-of-time processing
  */
 final class Boot3HealthIndicator<T> implements FactoryBean<T> {
 
@@ -57,7 +57,7 @@ final class Boot3HealthIndicator<T> implements FactoryBean<T> {
 	}
 
 	/**
-	 * Answers the methods of {@code HealthIndicator}.
+	 * Implements the methods of the proxy for Spring Boot 3.5's {@code HealthIndicator}.
 	 */
 	private static final class Calls implements InvocationHandler {
 
@@ -100,7 +100,8 @@ final class Boot3HealthIndicator<T> implements FactoryBean<T> {
 	}
 
 	/**
-	 * Keeps the proxy and the methods that it calls in a native image.
+	 * Registers the proxy, and the methods that it calls by reflection, for a native
+	 * image.
 	 */
 	static final class Hints implements RuntimeHintsRegistrar {
 

@@ -15,7 +15,9 @@ import dev.workhorse.recurring.RecurringJob;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns issues into health details: the worst of all kinds, and a list for each of four.
+ * Converts Workhorse's issues into health details: one list of the worst issues of any
+ * kind, and separate lists for unhandled types, paused queues, recurring jobs and vacuum
+ * blockers.
  */
 final class IssueDetails {
 
@@ -41,17 +43,18 @@ final class IssueDetails {
 		details.accept("issues",
 				this.issues.stream().limit(MAX_ISSUES).map((each) -> withStore(each, describe(each.issue()))).toList());
 		details.accept("unhandledTypes", this.issues.stream().flatMap(IssueDetails::unhandled).toList());
-		details.accept("pausedQueues", texts(QueuePause.class, IssueDetails::describe).toList());
+		details.accept("pausedQueues", describeDetails(QueuePause.class, IssueDetails::describe).toList());
 		details.accept("recurringJobs", recurringJobs().limit(MAX_RECURRING_JOBS * stores()).toList());
 		details.accept("vacuumHeldBackBy",
-				texts(VacuumBlocker.class, (blocker) -> blocker.description() + " since " + blocker.since()).toList());
+				describeDetails(VacuumBlocker.class, (blocker) -> blocker.description() + " since " + blocker.since())
+					.toList());
 	}
 
 	private long stores() {
 		return this.issues.stream().map(InStore::store).distinct().count();
 	}
 
-	private <T> Stream<String> texts(Class<T> type, Function<T, String> describe) {
+	private <T> Stream<String> describeDetails(Class<T> type, Function<T, String> describe) {
 		return this.issues.stream()
 			.flatMap((each) -> each.issue().details(type).map(describe).map((text) -> withStore(each, text)).stream());
 	}

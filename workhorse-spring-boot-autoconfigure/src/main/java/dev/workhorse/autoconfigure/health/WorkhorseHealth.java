@@ -12,17 +12,19 @@ import dev.workhorse.runtime.WorkerStatus;
 import dev.workhorse.runtime.Workhorse;
 
 /**
- * Whether the worker of this node works: up while its heartbeat reaches the database,
- * whatever the backlog, and also while there are jobs that no node has a handler for. A
- * node that only accepts jobs is up; its database has an indicator of its own.
+ * Computes the health of this node's worker. The status is {@code UP} while the worker's
+ * heartbeat reaches the database, even if there is a backlog, or there are jobs that no
+ * node has a handler for. A node that only accepts jobs is up; its database has an
+ * indicator of its own.
  * <p>
- * Uses no health type of Spring Boot, because 3.5 and 4 have them in different packages.
+ * This class uses no health type of Spring Boot, because 3.5 and 4 have them in different
+ * packages.
  * <p>
  * The details are:
  * <ul>
  * <li>{@code worker}: working, stopped, disabled, failing, or why it cannot work
- * <li>{@code failingLoops}: loops that have been failing for three seconds; nonessential
- * ones leave the node up
+ * <li>{@code failingLoops}: background loops that have been failing for three seconds;
+ * nonessential ones leave the node up
  * <li>{@code wakeUp}: whether it listens for new jobs of other nodes, or only polls
  * <li>{@code sinceLastPoll}: how long ago the database last answered a poll
  * <li>{@code issues}, {@code issueCount}: the 20 worst issues, and how many there are

@@ -9,8 +9,8 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueueCount;
 
 /**
- * Finds the states in which counting stopped for all queues together. In those, any queue
- * may have more jobs than were counted.
+ * Finds the job states whose counts have hit a limit that all queues share. In these
+ * states, any queue may have more jobs than were counted.
  */
 public final class CappedStates {
 

@@ -3,7 +3,8 @@ package dev.workhorse.autoconfigure.internal;
 import java.util.List;
 
 /**
- * Properties that were ignored or may have been misunderstood.
+ * Warnings about configuration properties that are ignored, or that may not mean what
+ * their author intended.
  *
  * @param messages one message for each property
  */

@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks every declared job store the same question. Each database has a few threads of its
- * own, so one that hangs delays no other, and no pool is drained. A store is not asked
- * again before it has answered.
+ * Runs the same query in every declared job store, in parallel. Each database gets a few
+ * threads of its own, so a database that hangs does not delay the others, and no
+ * connection pool is exhausted. A store is not queried again until it has answered.
  *
  * @param <T> the type of the answers
  */
@@ -39,7 +39,9 @@ public final class StoreSurvey<T> {
 
 	private static final int THREADS_PER_DATABASE = 3;
 
-	/** How long the previous answer stands in for one that is overdue. */
+	/**
+	 * How long a store's previous answer is returned while its current query is overdue.
+	 */
 	private static final Duration MAX_OVERDUE = Duration.ofMinutes(1);
 
 	private final Workhorse workhorse;
@@ -54,9 +56,10 @@ public final class StoreSurvey<T> {
 
 	/**
 	 * Create a survey.
-	 * @param workhorse serves the stores
+	 * @param workhorse gives access to the job stores
 	 * @param timing how long to wait for answers, and to reuse them
-	 * @param question called as the tenant of each store
+	 * @param question the query, which is called once per store with that store as the
+	 * current one
 	 */
 	public StoreSurvey(Workhorse workhorse, Timing timing, Supplier<T> question) {
 		this.workhorse = workhorse;
@@ -107,7 +110,7 @@ public final class StoreSurvey<T> {
 						this.threads.computeIfAbsent(store.dataSource(), (database) -> newThreads())));
 	}
 
-	// The threads end when they are idle, so there is nothing to close.
+	// The threads end when they are idle, so the executor never has to be shut down.
 	private static Executor newThreads() {
 		ThreadPoolExecutor threads = new ThreadPoolExecutor(THREADS_PER_DATABASE, THREADS_PER_DATABASE, 100,
 				TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), SharedThreads.factory("survey"));
@@ -116,7 +119,7 @@ public final class StoreSurvey<T> {
 	}
 
 	/**
-	 * How long a survey waits for answers, and reuses them.
+	 * How long a survey waits for the answers of the stores, and how long it reuses them.
 	 *
 	 * @param maxWait how long to wait for a store after asking it
 	 * @param maxAgeWhileIdle how long to reuse the answer of a store that has had no work
@@ -131,7 +134,8 @@ public final class StoreSurvey<T> {
 	 * @param <T> the type of the value
 	 * @param value what the store answered
 	 * @param at when it answered
-	 * @param superseded whether the store was asked again, and has not answered in time
+	 * @param superseded whether this is the store's previous answer, returned because its
+	 * latest query has not answered in time
 	 */
 	public record Answer<T>(T value, Instant at, boolean superseded) {
 	}

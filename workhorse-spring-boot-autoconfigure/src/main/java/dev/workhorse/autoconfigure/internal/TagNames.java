@@ -5,12 +5,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Names that become tags. An application may make them up, so all that come after the
- * first 200 share one tag, and the number of series stays bounded.
+ * Limits the number of distinct values of a metrics tag. An application may generate any
+ * number of queue, type or event names, so all names after the first 200 share the value
+ * {@code other}, and the number of time series stays bounded.
  */
 public final class TagNames {
 
-	/** The tag of all names over the limit. */
+	/** The tag value for all names over the limit. */
 	public static final String OTHER = "other";
 
 	private static final int MAX_NAMES = 200;
@@ -18,13 +19,13 @@ public final class TagNames {
 	private final Set<String> names = ConcurrentHashMap.newKeySet();
 
 	/**
-	 * Start without names.
+	 * Create an instance that knows no names yet.
 	 */
 	public TagNames() {
 	}
 
 	/**
-	 * Let names be tags, however many there are.
+	 * Register names that always get their own tag value, even if that exceeds the limit.
 	 * @param names the names
 	 */
 	public void addAll(Collection<String> names) {
@@ -32,7 +33,7 @@ public final class TagNames {
 	}
 
 	/**
-	 * Find the tag for a name.
+	 * Return the tag value for a name, and register the name if the limit allows.
 	 * @param name the name
 	 * @return the name, or {@link #OTHER}
 	 */

@@ -54,7 +54,8 @@ final class AttemptLogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
 
 	@Override
 	public <T> T aroundAttempt(JobContext job, Map<String, String> traceContext, Callable<T> proceed) throws Exception {
-		// Logback drops all appenders when its configuration is reloaded.
+		// Check before each attempt, because Logback drops all appenders when its
+		// configuration is reloaded.
 		if (!this.root.isAttached(this)) {
 			start();
 			this.root.addAppender(this);

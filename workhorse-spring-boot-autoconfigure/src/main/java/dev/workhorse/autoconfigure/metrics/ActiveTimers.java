@@ -11,7 +11,7 @@ import io.micrometer.observation.ObservationHandler;
 
 /**
  * Records the long task timers of requests and attempts. Spring Boot recorded them for
- * all observations up to 4.1, and since 4.2 does so only on request.
+ * all observations up to 4.1, and since 4.2 does so only if a property enables them.
  */
 final class ActiveTimers implements ObservationHandler<Observation.Context> {
 
@@ -31,7 +31,9 @@ final class ActiveTimers implements ObservationHandler<Observation.Context> {
 
 	@Override
 	public void onStart(Observation.Context context) {
-		// Spring Boot calls the meter handler first, which leaves its samples here
+		// Spring Boot calls its meter handler before this one, and that handler stores
+		// its samples in the context. Add a long task timer only if it has started a
+		// timer but no long task timer.
 		if (context.containsKey(Timer.Sample.class) && !context.containsKey(LongTaskTimer.Sample.class)) {
 			LongTaskTimer timer = this.registry.more()
 				.longTaskTimer(context.getName() + ".active",

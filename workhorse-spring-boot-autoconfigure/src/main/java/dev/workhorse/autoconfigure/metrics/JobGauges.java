@@ -26,13 +26,14 @@ import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 
 /**
- * Gauges over the whole job store, and of this node's free slots. A scrape reads the
- * latest statistics from memory and never touches the database. What has been seen once
- * stays, at zero; numbers that are too old are not shown.
+ * The gauges for the whole job store, and for this node's free capacity. A scrape reads
+ * the latest statistics from memory and never queries the database. A time series that
+ * has appeared once stays registered, and reports zero when it has no value. If the
+ * statistics are too old, the gauges report NaN.
  */
 final class JobGauges {
 
-	/** How many rows one gauge has at the most. */
+	/** The maximum number of tag combinations (time series) of one gauge. */
 	private static final int MAX_ROWS = 1_000;
 
 	private static final Duration MIN_TIME_WITHOUT_SUCCESS = Duration.ofHours(1);
@@ -115,9 +116,9 @@ final class JobGauges {
 	}
 
 	/**
-	 * Show the latest numbers.
+	 * Update the gauges with the latest statistics.
 	 * @param stores the counts of each job store
-	 * @param freeSlots the free slots of this node, by queue
+	 * @param freeSlots how many more jobs this node could run at once, by queue
 	 */
 	void update(List<Count> stores, Map<String, Integer> freeSlots) {
 		this.queues.addAll(freeSlots.keySet());
@@ -186,7 +187,8 @@ final class JobGauges {
 		updateRecurringJobs(stores);
 	}
 
-	// by type, because there may be a schedule for each customer
+	// Tagged by job type rather than by name, because there may be a recurring job for
+	// each customer.
 	private void updateRecurringJobs(List<Count> stores) {
 		Map<Tags, Double> ages = new HashMap<>();
 		for (Count store : stores) {
@@ -239,7 +241,7 @@ final class JobGauges {
 	}
 
 	/**
-	 * One gauge with a row for each combination of tags.
+	 * One gauge, with a time series (a row) for each combination of tags.
 	 */
 	private final class Gauge {
 
@@ -265,7 +267,8 @@ final class JobGauges {
 			}
 		}
 
-		// Values without a row of their own share one, so that sums stay right.
+		// Beyond the limit, new tag combinations share a row whose tags are all "other",
+		// so that sums stay correct.
 		private Tags row(Tags tags) {
 			Tags row = (this.seen.size() < MAX_ROWS || this.seen.contains(tags)) ? tags
 					: Tags.of(tags.stream().map((tag) -> Tag.of(tag.getKey(), TagNames.OTHER)).toList());
@@ -287,7 +290,8 @@ final class JobGauges {
 	 * @param deadLettersCapped whether counting its dead letters stopped early
 	 * @param issues what needs attention in it
 	 * @param now the time of its database
-	 * @param tags stores with the same tags are added up
+	 * @param tags the tags for its gauges; the figures of stores with the same tags are
+	 * added up
 	 */
 	record Count(JobStatistics statistics, Map<String, Long> retrying, boolean deadLettersCapped, List<Issue> issues,
 			Instant now, Tags tags) {

@@ -24,8 +24,8 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 
 /**
- * Counts what happened. The core tells of a request after its commit, so one that was
- * rolled back is not counted.
+ * Records the counters and timers for requests and attempts. The core reports a request
+ * only after its commit, so a request that was rolled back is not counted.
  */
 final class WorkhorseMetrics implements WorkhorseListener {
 
@@ -47,7 +47,8 @@ final class WorkhorseMetrics implements WorkhorseListener {
 	public void onStart(Set<String> queues, Set<String> types) {
 		this.types.addAll(types);
 		this.queues.addAll(queues);
-		// from 0 on, or Prometheus would not see the first one as an increase
+		// Register the counters at 0 now. Otherwise, Prometheus would not see their first
+		// increment as an increase.
 		queues.forEach((queue) -> types.forEach((type) -> {
 			retries(queue, type);
 			deadLetters(queue, type);

@@ -45,8 +45,9 @@ public final class WorkhorseMetricsAutoConfiguration {
 	}
 
 	/**
-	 * Applies since Spring Boot 4.2, whose Micrometer has the builder. Either value of
-	 * the property leaves the decision to Spring Boot.
+	 * Applies on Spring Boot 4.2 and later, which is detected by a builder class that is
+	 * new in its Micrometer version. If the application sets the property to any value,
+	 * this configuration backs off and Spring Boot decides.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(name = "io.micrometer.core.instrument.observation.DefaultMeterObservationHandler$Builder")

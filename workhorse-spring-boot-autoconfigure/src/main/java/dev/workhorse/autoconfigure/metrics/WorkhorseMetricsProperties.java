@@ -7,7 +7,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
 /**
- * How the meters are fed.
+ * Configuration properties for Workhorse's gauges.
  *
  * @param interval How often to count jobs and keys for metrics, from 1 second to 1 day.
  * Nodes share the counts. Set to 0 to disable counting

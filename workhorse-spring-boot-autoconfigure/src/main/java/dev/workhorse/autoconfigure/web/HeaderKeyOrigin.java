@@ -16,7 +16,7 @@ import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.util.UrlPathHelper;
 
 /**
- * The HTTP request that a key came with.
+ * Describes the HTTP request whose {@code Idempotency-Key} header supplied a key.
  */
 final class HeaderKeyOrigin implements KeyOrigin {
 
@@ -26,7 +26,11 @@ final class HeaderKeyOrigin implements KeyOrigin {
 
 	private static final IssuedKeys issued = new IssuedKeys();
 
-	/** Not the issued key, which could then never be collected. */
+	/**
+	 * An equal copy of the key that the controller receives. Referring to the
+	 * controller's instance would keep it from being garbage collected, and its entry in
+	 * {@link IssuedKeys} from being removed.
+	 */
 	private final EnqueueKey key;
 
 	private final @Nullable String resource;
@@ -37,7 +41,7 @@ final class HeaderKeyOrigin implements KeyOrigin {
 	}
 
 	/**
-	 * Remember the request of a key.
+	 * Remember which HTTP request supplied a key.
 	 * @return the key to give to the controller
 	 */
 	static EnqueueKey register(EnqueueKey key, HttpServletRequest request) {
@@ -47,7 +51,8 @@ final class HeaderKeyOrigin implements KeyOrigin {
 	}
 
 	/**
-	 * Find the origin of a key. The controller may have changed the key's scope or owner.
+	 * Find the HTTP request that supplied a key, even if the controller has changed the
+	 * key's scope or owner.
 	 */
 	static @Nullable KeyOrigin find(EnqueueKey key) {
 		KeyOrigin origin = issued.find(key);
@@ -61,7 +66,8 @@ final class HeaderKeyOrigin implements KeyOrigin {
 			return (found instanceof HeaderKeyOrigin origin && origin.key.value().equals(key.value())) ? origin : null;
 		}
 		catch (IllegalStateException ex) {
-			// this thread has inherited a request that is over
+			// This thread has inherited the attributes of a request that has already
+			// completed.
 			return null;
 		}
 	}

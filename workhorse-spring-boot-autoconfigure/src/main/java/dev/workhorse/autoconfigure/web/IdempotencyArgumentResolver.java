@@ -19,15 +19,19 @@ import org.springframework.web.method.support.ModelAndViewContainer;
 import org.springframework.web.servlet.HandlerMapping;
 
 /**
- * Makes a controller's {@link Idempotency} of the {@code Idempotency-Key} header. Equal
- * keys of two users, or for two routes, are different keys.
+ * Resolves a controller's {@link Idempotency} parameter from the {@code Idempotency-Key}
+ * header. The key is scoped to the user and the route, so equal headers from two users,
+ * or for two routes, are different keys.
  * <p>
- * Changing a route therefore forgets its keys. The header is read as in draft 07 of the
- * IETF.
+ * After you change a route's path, its earlier keys are therefore no longer recognized.
+ * The header is parsed according to version 07 of the IETF draft.
  */
 final class IdempotencyArgumentResolver implements HandlerMethodArgumentResolver {
 
-	/** The request attribute that holds what the controller was given. */
+	/**
+	 * The name of the request attribute that stores the {@link Idempotency} of the
+	 * request.
+	 */
 	static final String KEY = "dev.workhorse.idempotency";
 
 	@Override

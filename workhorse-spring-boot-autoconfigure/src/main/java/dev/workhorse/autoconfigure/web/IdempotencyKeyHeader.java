@@ -15,16 +15,23 @@ final class IdempotencyKeyHeader {
 
 	static final String NAME = "Idempotency-Key";
 
-	/** Printable ASCII, with a backslash before quotes and backslashes. */
+	/**
+	 * Matches the content of a quoted string: printable ASCII, in which quotes and
+	 * backslashes are escaped with a backslash.
+	 */
 	private static final String TEXT = "(?:[ !#-\\[\\]-~]|\\\\[\"\\\\])*+";
 
-	/** The draft defines no parameters, and unknown ones are to be ignored. */
+	/**
+	 * Matches a parameter after the key, such as {@code ;a=1}. The IETF draft defines no
+	 * parameters, and unknown ones must be ignored.
+	 */
 	private static final String PARAMETER = "; *+[a-z*][a-z0-9_.*-]*+(?:=(?:%?\"" + TEXT + "\"|[!#-+\\--:<-~]++))?+";
 
 	private static final Pattern QUOTED = Pattern.compile("\"(" + TEXT + ")\"(?:" + PARAMETER + ")*+");
 
 	/**
-	 * Without a comma, which joins two headers, and a semicolon, which begins parameters.
+	 * Matches an unquoted key. It cannot contain a comma, which would join two headers,
+	 * or a semicolon, which would begin a parameter.
 	 */
 	private static final Pattern BARE = Pattern.compile("[!#-+\\--:<-~]+");
 
@@ -51,7 +58,8 @@ final class IdempotencyKeyHeader {
 			}
 		}
 		catch (InvalidRequestException ex) {
-			// empty, blank or too long
+			// The key is empty, blank or too long, which is reported below as a malformed
+			// header.
 		}
 		throw new IdempotencyKeyException(Problem.MALFORMED);
 	}

@@ -27,9 +27,9 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RequestAttribute;
 
 /**
- * Tells clients why their {@code Idempotency-Key} was refused and what to do. It comes
- * after the application's own exception handlers, except for a catch-all. An exception
- * about a key that no client sent is thrown on.
+ * Tells clients why their {@code Idempotency-Key} was refused and what to do. The
+ * application's own exception handlers take precedence, unless they are a catch-all. An
+ * exception about a key that did not come from the header is rethrown.
  */
 @ControllerAdvice
 @Order(Ordered.LOWEST_PRECEDENCE)
@@ -55,7 +55,8 @@ final class IdempotencyProblemAdvice {
 			throw ex;
 		}
 		logger.debug("Refused a request with 422: {}", ex.getMessage());
-		// Only INFO, because the client may have sent these values.
+		// Log at INFO rather than WARN, because the differing values may be the client's
+		// mistake and not the application's.
 		if (ex.advice() != null && this.routes.add(ex.scope())) {
 			logger.info("Refused a request to {} with 422. {} (logged once for the route)",
 					PrintableText.of(ex.scope()), ex.advice());
@@ -74,7 +75,9 @@ final class IdempotencyProblemAdvice {
 	}
 
 	/**
-	 * Above READ COMMITTED, the loser of a race for a key cannot see the winner's job.
+	 * Answer a serialization failure with 409. At isolation levels above READ COMMITTED,
+	 * a request that loses a race for a key cannot see the winner's job, and fails in
+	 * this way.
 	 */
 	@ExceptionHandler
 	ResponseEntity<ProblemDetail> raced(ConcurrencyFailureException ex, HttpServletRequest request,
@@ -96,8 +99,8 @@ final class IdempotencyProblemAdvice {
 	private static ResponseEntity<ProblemDetail> answer(HttpServletRequest request, ProblemDetail problem,
 			HttpHeaders headers) {
 		try {
-			// Clients get this member on every version, though Spring 7.1 no longer sets
-			// it.
+			// Set "instance" explicitly, so that clients get it on every Spring version.
+			// Spring 7.1 no longer sets it.
 			problem.setInstance(new URI(request.getRequestURI()));
 		}
 		catch (URISyntaxException ex) {

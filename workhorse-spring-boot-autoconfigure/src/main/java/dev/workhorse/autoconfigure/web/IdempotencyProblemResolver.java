@@ -16,7 +16,7 @@ import org.springframework.web.servlet.mvc.method.annotation.ServletInvocableHan
 
 /**
  * Lets {@link IdempotencyProblemAdvice} answer where Spring MVC would choose a catch-all
- * exception handler. Ordering the advice first would not do: it would also override the
+ * exception handler. Ordering the advice first is not enough: it would also override the
  * application's specific handlers, and still lose to a catch-all in the controller.
  */
 final class IdempotencyProblemResolver extends ExceptionHandlerExceptionResolver {
@@ -35,14 +35,16 @@ final class IdempotencyProblemResolver extends ExceptionHandlerExceptionResolver
 	}
 
 	/**
-	 * Insert a resolver before the one that calls exception handlers.
+	 * Insert this resolver just before Spring MVC's standard resolver for
+	 * {@code @ExceptionHandler} methods.
 	 */
 	@SuppressWarnings("UnnecessaryMethodReference")
 	static void insert(IdempotencyProblemAdvice advice, List<HandlerExceptionResolver> resolvers) {
 		for (int i = 0; i < resolvers.size(); i++) {
 			if (resolvers.get(i) instanceof ExceptionHandlerExceptionResolver standard) {
-				// a method reference, so that others who look for the standard one by
-				// type find it
+				// Add a method reference instead of the instance, so that code which
+				// looks up the standard resolver by its type still finds the standard
+				// one.
 				resolvers.add(i, new IdempotencyProblemResolver(advice, standard)::resolveException);
 				return;
 			}

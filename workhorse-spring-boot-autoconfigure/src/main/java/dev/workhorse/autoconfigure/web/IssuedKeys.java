@@ -11,9 +11,10 @@ import dev.workhorse.KeyOrigin;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the origin of a key for as long as the application holds the key, on any
- * thread. A key is recognized by the identity of its text: copies with another scope or
- * owner share that, and equal keys of other requests do not.
+ * Remembers which HTTP request supplied a key, for as long as the application has a
+ * reference to the key, on any thread. A key is recognized by the object identity of its
+ * {@code String}: copies of the key with another scope or owner share that instance, but
+ * equal keys of other requests do not.
  */
 final class IssuedKeys {
 
@@ -22,13 +23,15 @@ final class IssuedKeys {
 	private final ReferenceQueue<Object> collected = new ReferenceQueue<>();
 
 	/**
-	 * Return an equal key whose origin can be found.
+	 * Return an equal key with a new {@code String} instance, by which {@link #find} can
+	 * look up its request.
 	 */
 	EnqueueKey issue(EnqueueKey key, KeyOrigin origin) {
 		for (Reference<?> gone = this.collected.poll(); gone != null; gone = this.collected.poll()) {
 			this.origins.remove(gone);
 		}
-		// servers reuse the strings of repeated headers
+		// Copy the string, because servers reuse one instance for equal headers of
+		// different requests.
 		String text = String.valueOf(key.value().toCharArray());
 		this.origins.put(new Identity(text, this.collected), origin);
 		return new EnqueueKey(key.scope(), text, key.owner());

@@ -19,7 +19,7 @@ enum Problem implements Labeled {
 	MALFORMED(HttpStatus.BAD_REQUEST, "Idempotency-Key is malformed",
 			"Send one key of 1 to 512 printable ASCII characters in double quotes, for example a UUID."),
 
-	// Spring 6.2 and 7 have different names for this status
+	// Given by number, because Spring 6.2 and 7 have different constants for this status.
 	REUSED(HttpStatus.valueOf(422), "Idempotency-Key was used for another request",
 			"Send this request with a new key, or repeat the original request unchanged."),
 

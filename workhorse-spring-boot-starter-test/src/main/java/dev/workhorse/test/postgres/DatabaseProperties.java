@@ -8,7 +8,7 @@ import java.util.Map;
 import org.springframework.core.env.Environment;
 
 /**
- * Works out the properties that move an application from its configured database to the
+ * Computes the properties that switch an application from its configured database to the
  * embedded one.
  */
 final class DatabaseProperties {
@@ -48,7 +48,8 @@ final class DatabaseProperties {
 	}
 
 	/**
-	 * Whether the application expects an empty database at each start.
+	 * Whether the application is configured for an in-memory database or none, and so
+	 * expects an empty database at each start.
 	 */
 	boolean replacesInMemoryDatabase() {
 		return this.inMemory;
@@ -76,8 +77,9 @@ final class DatabaseProperties {
 	}
 
 	/**
-	 * Do at the first start what Spring Boot does for each new in-memory database. Doing
-	 * it again would double the rows, or drop those that jobs and keys refer to.
+	 * Run the SQL scripts and Hibernate's schema creation only when the database is new.
+	 * Spring Boot runs them at every start for an in-memory database. Here that would
+	 * duplicate rows, or drop rows that stored jobs and keys refer to.
 	 */
 	private void initializeOnce(Map<String, Object> properties) {
 		for (String mode : SCRIPT_MODES) {
@@ -99,7 +101,8 @@ final class DatabaseProperties {
 		}
 	}
 
-	// A placeholder may name a variable that only production has.
+	// Tolerates an unresolvable placeholder, which may name a variable that only exists
+	// in production.
 	private String value(String name) {
 		try {
 			return this.configured.getProperty(name, "").strip().toLowerCase(Locale.ROOT);

@@ -3,8 +3,8 @@ package dev.workhorse.test.postgres;
 import org.springframework.context.annotation.Import;
 
 /**
- * Runs your application on an embedded PostgreSQL, without Docker. Name it in a main
- * class in {@code src/test}:
+ * Runs your application on an embedded PostgreSQL, without Docker. Add this class to a
+ * main method in {@code src/test}:
  *
  * <pre>
  * SpringApplication.from(ShopApplication::main).with(EmbeddedPostgresConfiguration.class).run(args);
@@ -27,11 +27,11 @@ import org.springframework.context.annotation.Import;
  * only, and Hibernate updates its tables at later ones. With any other URL, your settings
  * apply as they are.
  * <p>
- * Each start takes a free port, and a second instance needs its own directory. Text is
- * sorted by code point. If you kill the JVM, the server keeps running until the next
- * start replaces it.
+ * Each start takes a free port, and a second instance needs its own directory. The
+ * database sorts text by Unicode code point. If you kill the JVM, the server keeps
+ * running until the next start replaces it.
  */
-// Not a @Configuration, so that no component scan finds it
+// Deliberately not a @Configuration, so that no component scan finds this class.
 @Import(EmbeddedPostgresRegistrar.class)
 public final class EmbeddedPostgresConfiguration {
 

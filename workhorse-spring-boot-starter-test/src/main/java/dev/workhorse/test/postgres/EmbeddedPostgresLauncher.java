@@ -21,11 +21,12 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.util.ClassUtils;
 
 /**
- * Starts the server and points the application at it. A post-processor is created before
- * all ordinary beans and destroyed after them, so the server outlives workers and pools.
+ * Starts the embedded PostgreSQL server and points the application at it. A
+ * post-processor is created before all ordinary beans and destroyed after them, so the
+ * server outlives workers and pools.
  * <p>
- * It sets properties, because a {@code JdbcConnectionDetails} bean would leave the
- * dialect, the scripts and the migration tools on the old database.
+ * This class overrides properties, because a {@code JdbcConnectionDetails} bean would
+ * leave the dialect, the scripts and the migration tools on the old database.
  */
 final class EmbeddedPostgresLauncher implements BeanFactoryPostProcessor, SmartInitializingSingleton, DisposableBean {
 
@@ -33,7 +34,10 @@ final class EmbeddedPostgresLauncher implements BeanFactoryPostProcessor, SmartI
 
 	static final String DIRECTORY = "workhorse.test.postgres.directory";
 
-	/** Only test contexts have this property. */
+	/**
+	 * A property that is set only in test contexts, and so tells a test from a
+	 * development run.
+	 */
 	private static final String TEST_SCHEMA = "workhorse.test.schema";
 
 	private static final Logger logger = LoggerFactory.getLogger(EmbeddedPostgresConfiguration.class);
@@ -72,7 +76,8 @@ final class EmbeddedPostgresLauncher implements BeanFactoryPostProcessor, SmartI
 		}
 	}
 
-	// Spring Boot prefers such a bean to the properties.
+	// Fails if the application has another JdbcConnectionDetails bean, because Spring
+	// Boot would prefer that bean to the properties of the embedded database.
 	private static void refuseOtherDatabase(ConfigurableListableBeanFactory beans) {
 		Stream.of("org.springframework.boot.jdbc.autoconfigure", "org.springframework.boot.autoconfigure.jdbc")
 			.forEach((boot) -> {
@@ -112,12 +117,14 @@ final class EmbeddedPostgresLauncher implements BeanFactoryPostProcessor, SmartI
 	}
 
 	/**
-	 * Keep the data once the scripts have run, before workers or the web server start.
+	 * Mark a new database as initialized, so that it is kept for the next start. This
+	 * happens after the SQL scripts have run, and before workers or the web server start.
 	 */
 	@Override
 	public void afterSingletonsInstantiated() {
 		if (this.server != null) {
-			// runs them if beans are lazy
+			// Looking up the initializers runs the SQL scripts now, even if beans are
+			// initialized lazily.
 			this.beans.getBeansOfType(AbstractScriptDatabaseInitializer.class);
 			this.server.keepData();
 		}

@@ -43,7 +43,8 @@ final class EmbeddedPostgresRegistrar implements ImportBeanDefinitionRegistrar {
 							+ "io.zonky.test.postgres:embedded-postgres-binaries-bom in version 15 or later",
 					null);
 		}
-		// a slice such as @DataJpaTest would go back to H2
+		// Without this property, a slice such as @DataJpaTest would replace the embedded
+		// PostgreSQL with H2.
 		this.environment.getPropertySources()
 			.addFirst(new MapPropertySource("embeddedPostgresSlices", Map.of("spring.test.database.replace", "none")));
 		RootBeanDefinition launcher = new RootBeanDefinition(EmbeddedPostgresLauncher.class,

@@ -16,7 +16,8 @@ import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * A PostgreSQL server on a locked directory.
+ * An embedded PostgreSQL server, whose data directory is locked against other
+ * applications.
  */
 final class LocalServer {
 
@@ -38,7 +39,7 @@ final class LocalServer {
 	}
 
 	/**
-	 * Start a server. The directory is unlocked when it stops, or fails to start.
+	 * Start a server. The directory is unlocked when the server stops, or fails to start.
 	 */
 	static LocalServer start(PostgresBinaries binaries, ServerDirectory directory) throws IOException {
 		LocalServer server = new LocalServer(binaries, directory);
@@ -74,8 +75,9 @@ final class LocalServer {
 	}
 
 	/**
-	 * Create the data with the letters and cases of the first locale that this system
-	 * has. Text always sorts by code point.
+	 * Run {@code initdb} with the first of the locales that this system has. The locale
+	 * decides only what counts as a letter, and upper and lower case. Text always sorts
+	 * by code point.
 	 */
 	private void createData(Iterator<String> locales) throws IOException {
 		try {
@@ -106,8 +108,9 @@ final class LocalServer {
 	}
 
 	/**
-	 * Stop the server that runs on the data, which a killed JVM may have left. After a
-	 * reboot, the stored process id may belong to any program, which must get no signal.
+	 * Stop the server that is running on the data directory, including one that a killed
+	 * JVM has left behind. The stored process id is verified first, because after a
+	 * reboot it may belong to an unrelated program.
 	 */
 	private void stopProcess() throws IOException {
 		Path pidFile = data().resolve("postmaster.pid");
@@ -133,8 +136,9 @@ final class LocalServer {
 	}
 
 	/**
-	 * Keep a new database from now on, unless it is a test's. Until then it may be half
-	 * initialized, so the next start would create it again.
+	 * Mark a new database as initialized, so that it is kept, unless it belongs to a
+	 * test. Without this call it may be half initialized, so the next start would create
+	 * it again.
 	 */
 	void keepData() {
 		try {
@@ -152,7 +156,7 @@ final class LocalServer {
 	}
 
 	/**
-	 * Return the URL. Its parameters overrule other settings, such as
+	 * Return the JDBC URL. Its parameters override other settings, such as
 	 * {@code spring.flyway.user} or the driver properties of a pool.
 	 */
 	String jdbcUrl() {

@@ -14,11 +14,12 @@ import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import io.zonky.test.db.postgres.util.LinuxUtils;
 
 /**
- * Runs PostgreSQL's programs. The library's {@code EmbeddedPostgres} is made for data
- * that are thrown away: it cannot tell the version before it starts, stop the server of a
- * killed JVM, or say why a start failed.
+ * Runs PostgreSQL's programs. Zonky's {@code EmbeddedPostgres} class is not used, because
+ * it is made for throwaway data: it cannot report the version before it starts, stop the
+ * server of a killed JVM, or say why a start failed.
  *
- * @param directory the unpacked archive, beside those of other versions
+ * @param directory the directory of the unpacked archive, next to the directories of
+ * other versions
  * @param version the major version
  */
 record PostgresBinaries(Path directory, int version) {
@@ -50,7 +51,7 @@ record PostgresBinaries(Path directory, int version) {
 	}
 
 	/**
-	 * Run a program on a data directory, and wait for its end.
+	 * Run a program on a data directory, and wait until it exits.
 	 * @param log gets the output, including that of a server which the program starts
 	 */
 	void run(String program, Path data, Path log, String... arguments) throws IOException {
@@ -73,7 +74,8 @@ record PostgresBinaries(Path directory, int version) {
 	}
 
 	/**
-	 * Whether a process runs these binaries, or those of another version beside them.
+	 * Whether the process with this id runs these binaries, or those of another version
+	 * that were unpacked next to them.
 	 */
 	boolean isRunningAs(long pid) {
 		return ProcessHandle.of(pid)
@@ -85,7 +87,8 @@ record PostgresBinaries(Path directory, int version) {
 	private static ProcessBuilder command(Path directory, String program, List<String> arguments) {
 		List<String> command = new ArrayList<>();
 		if (LinuxUtils.isUnshareAvailable()) {
-			// PostgreSQL refuses to run as root; in a user namespace it is nobody
+			// PostgreSQL refuses to run as root. In a new user namespace, it runs as the
+			// user nobody.
 			command.addAll(List.of("unshare", "-U"));
 		}
 		Path windows = directory.resolve("bin/" + program + ".exe");

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ServerDirectory {
 
-	/** Closing a second channel to a lock file would release this JVM's lock. */
+	/**
+	 * The directories that this JVM has locked. They are tracked here, because opening
+	 * and closing a second channel to a lock file would release this JVM's lock.
+	 */
 	private static final Set<Path> locked = new HashSet<>();
 
 	private final Path path;
@@ -63,7 +66,8 @@ final class ServerDirectory {
 	}
 
 	/**
-	 * The file that exists while the data are not worth keeping.
+	 * A marker file that exists while the data directory may be deleted: during its
+	 * initialization, and always for a test.
 	 */
 	Path disposable() {
 		return this.path.resolve("disposable");

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
 
 /**
- * The directory that holds the binaries, the data of development, and those of running
- * tests.
+ * The directory that contains PostgreSQL's binaries, the development database, and the
+ * databases of running tests.
  *
  * @param path its real path
  */
@@ -19,7 +19,9 @@ record ServerHome(Path path) {
 
 	static ServerHome open(Path directory) throws IOException {
 		Path path = Files.createDirectories(directory).toRealPath();
-		// in this order, since another JVM may be here too, and writes the marker first
+		// Check for an empty directory before checking for the marker file. Another JVM
+		// may be setting up the directory concurrently, and it writes the marker file
+		// first.
 		if (isEmpty(path)) {
 			Files.writeString(path.resolve(MARKER_FILE),
 					"Workhorse's test starter keeps a PostgreSQL here.\nTo begin again, stop the application and delete this directory.\n");
@@ -51,7 +53,8 @@ record ServerHome(Path path) {
 	}
 
 	/**
-	 * Take the first free directory, so that what a killed test left is cleared.
+	 * Lock the first test directory that is not in use. Reusing directories in this way
+	 * cleans up the data that a killed test has left behind.
 	 */
 	ServerDirectory lockForTest() throws IOException {
 		for (int number = 1;; number++) {

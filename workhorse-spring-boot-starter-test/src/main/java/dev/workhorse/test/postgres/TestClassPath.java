@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
 
 /**
- * Tells a build's test class path from that of a packaged application. Looking for a jar
- * would not do, because container images often run from directories.
+ * Distinguishes a build's test class path from that of a packaged application. Checking
+ * for a jar is not enough, because container images often run from unpacked directories.
  */
 final class TestClassPath {
 

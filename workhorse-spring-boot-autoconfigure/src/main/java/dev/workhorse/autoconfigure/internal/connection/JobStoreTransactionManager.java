@@ -18,9 +18,10 @@ import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Finds the application's transaction manager for the {@code DataSource} that keeps the
- * jobs. Only looked for at start, and only for transactional handlers: a JPA one needs
- * all of JPA, whose parts may need the job store.
+ * Finds the application's transaction manager for the {@code DataSource} that stores the
+ * jobs. The lookup is deferred until the worker starts, and happens only if there are
+ * transactional handlers. A JPA transaction manager initializes all of JPA, whose beans
+ * may in turn depend on Workhorse.
  */
 public final class JobStoreTransactionManager implements Supplier<PlatformTransactionManager> {
 
@@ -73,7 +74,8 @@ public final class JobStoreTransactionManager implements Supplier<PlatformTransa
 				&& resources.getResourceFactory() instanceof DataSource dataSource) {
 			return dataSource;
 		}
-		// the one of JPA says so, too, without being known here
+		// JpaTransactionManager exposes its DataSource through this getter. Use
+		// reflection, because JPA is not a dependency of this module.
 		Method getter = ReflectionUtils.findMethod(manager.getClass(), "getDataSource");
 		return (getter != null && ReflectionUtils.invokeMethod(getter, manager) instanceof DataSource dataSource)
 				? dataSource : null;

@@ -31,17 +31,17 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
 /**
- * Frees virtual threads that are stuck in HikariCP 7.1. A thread that returns a
- * connection parks there until a waiting thread has taken it. An interrupted thread
- * cannot park, and spins on its carrier instead. Once that happens on all carriers, no
- * virtual thread runs again. Evicting the connection ends the spin. Handlers that only
- * compute look the same from outside, so this acts only after Workhorse has interrupted
- * one.
+ * Frees virtual threads that are stuck in HikariCP 7.1. In that version, a thread that
+ * returns a connection to the pool parks until a waiting thread has taken the connection.
+ * An interrupted thread cannot park, and spins on its carrier thread instead. Once that
+ * happens on all carriers, no virtual thread runs again. Evicting the connection ends the
+ * spin. CPU-bound handlers cause the same symptoms, so the watchdog acts only after
+ * Workhorse has interrupted a handler.
  * <p>
  * Platform threads would avoid this for handlers, but an interrupt does not end their
  * reads from a socket, and a node could not afford as many of them.
  * <p>
- * Spring Boot 4.2 brings that version. Only pools that are beans or belong to a job store
+ * Spring Boot 4.2 brings HikariCP 7.1. Only pools that are beans or belong to a job store
  * are watched. Any other pool needs HikariCP 7.0.2, or platform threads.
  */
 public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, DisposableBean {
@@ -53,10 +53,16 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 
 	private static final long INTERVAL_MILLIS = 100;
 
-	/** Leaves a thread that is only late the time to take its connection. */
+	/**
+	 * How many checks in a row must find the pool stuck. Checking several times gives a
+	 * thread that is merely slow the time to take its connection.
+	 */
 	private static final int CHECKS_BEFORE_EVICTION = 3;
 
-	/** Weak, because job stores and refreshed beans come and go. */
+	/**
+	 * The watched pools. The references are weak, because the pools of job stores and of
+	 * refresh-scoped beans can be discarded at run time.
+	 */
 	private final Set<HikariDataSource> pools = Collections
 		.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
@@ -72,7 +78,8 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 		this.interrupts = interrupts;
 	}
 
-	// A shaded jar may not say its version.
+	// Treat an unknown version as affected: a shaded jar may lack HikariCP's version
+	// file.
 	static boolean maySpin(@Nullable String version) {
 		return version == null || version.startsWith("7.1.");
 	}
@@ -98,7 +105,7 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
-		// the target of a scoped proxy comes here when it is created
+		// Skip scoped proxies. Their target is passed to this method when it is created.
 		if (bean instanceof DataSource dataSource && !(bean instanceof ScopedObject)) {
 			watch(dataSource);
 		}
@@ -137,8 +144,8 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 					check();
 				}
 				catch (RuntimeException | Error ex) {
-					// checks again in a moment; logging could fail as well, on a full
-					// heap
+					// Ignore the failure, because the next check follows shortly. Logging
+					// could fail as well if the heap is full.
 				}
 			}
 		}
@@ -162,7 +169,8 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 	}
 
 	/**
-	 * Keeps HikariCP, which is optional, out of the signatures of the bean.
+	 * Wraps one HikariCP pool. HikariCP is optional, so its types must not appear in the
+	 * method signatures of the enclosing bean.
 	 */
 	private record Pool(HikariDataSource source) {
 
@@ -179,13 +187,14 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 				}
 			}
 			this.source.getHikariPoolMXBean().softEvictConnections();
-			// a stuck thread may hold the lock of the log
+			// Log on another thread, because a stuck thread may hold the logger's lock.
 			virtualThreads.execute(() -> logger.info(
 					"Replacing the connections of pool '{}', because virtual threads were stuck in it",
 					this.source.getPoolName()));
 		}
 
-		// An in-memory database ends with its last connection.
+		// An in-memory database is lost when its last connection closes, so its
+		// connections must not be evicted.
 		private boolean mayBeInMemoryDatabase() {
 			String url = String.valueOf(this.source.getJdbcUrl());
 			return !url.startsWith("jdbc:postgresql:")

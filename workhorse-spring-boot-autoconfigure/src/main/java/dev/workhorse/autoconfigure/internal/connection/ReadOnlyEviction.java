@@ -10,14 +10,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces the connections of the worker's pool when one turns out to be read-only.
- * During a switchover, an address can lead to a server that never accepts writes again.
- * Its connections pass every check of the pool, which would keep them for half an hour.
+ * During a database switchover, the pool can connect to a server that never accepts
+ * writes again. Connections to that server pass every health check of the pool, which
+ * would keep them for half an hour.
  */
 final class ReadOnlyEviction implements SQLExceptionOverride {
 
 	private static final String READ_ONLY_TRANSACTION = "25006";
 
-	/** Limits the reconnects while the address still leads to that server. */
+	/**
+	 * The minimum time between evictions, which limits reconnects while the address still
+	 * resolves to the read-only server.
+	 */
 	private static final Duration INTERVAL = Duration.ofSeconds(1);
 
 	private final HikariDataSource pool;

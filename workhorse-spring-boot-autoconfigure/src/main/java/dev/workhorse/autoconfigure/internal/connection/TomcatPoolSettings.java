@@ -9,8 +9,9 @@ import org.apache.tomcat.jdbc.pool.PoolConfiguration;
 import org.springframework.boot.jdbc.DataSourceUnwrapper;
 
 /**
- * Reads how Tomcat's JDBC pool connects. The getters of its {@code DataSource} mask the
- * password, even in the URL.
+ * Copies the connection settings of Tomcat's JDBC pool. They are read from the pool's
+ * properties, because the getters of its {@code DataSource} mask the password, even in
+ * the URL.
  */
 final class TomcatPoolSettings {
 

@@ -9,10 +9,11 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.util.ClassUtils;
 
 /**
- * Where the worker's own statements get their connections from: a small pool beside the
- * application's, so that neither can starve the other and a heartbeat is never late
- * because handlers hold every connection. It is kept in here, and is no bean, because
- * another {@code DataSource} bean would change what the rest of the application gets.
+ * Provides the connections for the worker's own statements: a small pool that is separate
+ * from the application's. Neither pool can then starve the other, and a heartbeat is
+ * never late because handlers hold every connection. The pool is wrapped by this class
+ * instead of being a bean, because a second {@code DataSource} bean would change which
+ * one is injected into the rest of the application.
  */
 public final class WorkerConnections implements SmartLifecycle, AutoCloseable {
 
@@ -35,8 +36,10 @@ public final class WorkerConnections implements SmartLifecycle, AutoCloseable {
 	}
 
 	/**
-	 * Derive the pool, where that is possible.
-	 * @param application the application's own
+	 * Create the worker's pool from the settings of the application's {@code DataSource}.
+	 * If that is disabled or not possible, use the application's {@code DataSource}
+	 * itself.
+	 * @param application the application's {@code DataSource}
 	 * @param properties the size of the pool, and whether there are workers at all
 	 * @return the connections
 	 */
@@ -76,8 +79,9 @@ public final class WorkerConnections implements SmartLifecycle, AutoCloseable {
 		return this.running;
 	}
 
-	// Spring stops the beans that depend on this one first, the worker among them. The
-	// lowest phase leaves their order as it is.
+	// Spring stops the beans that depend on this one first, including the worker. The
+	// lowest phase stops last, so it does not make those beans stop earlier than their
+	// own phases say.
 	@Override
 	public int getPhase() {
 		return Integer.MIN_VALUE;

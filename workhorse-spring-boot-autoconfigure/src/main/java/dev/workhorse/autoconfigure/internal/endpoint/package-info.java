@@ -1,5 +1,5 @@
 /**
- * Collects the routes of all subjects into the table of the endpoint.
+ * Collects all routes into the route table of the actuator endpoint.
  */
 @NullMarked
 package dev.workhorse.autoconfigure.internal.endpoint;

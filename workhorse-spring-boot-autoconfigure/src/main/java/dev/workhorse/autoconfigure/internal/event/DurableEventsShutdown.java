@@ -21,7 +21,8 @@ import org.springframework.context.event.ContextClosedEvent;
 
 /**
  * Lets beans publish durable events from their destroy methods. Spring does not know that
- * a publisher needs the database, and might close the connection pool first.
+ * a publisher needs the database, and might close the connection pool first. This class
+ * therefore registers each publisher as dependent on the {@code DataSource}s.
  */
 final class DurableEventsShutdown implements ApplicationListener<ContextClosedEvent> {
 
@@ -47,7 +48,8 @@ final class DurableEventsShutdown implements ApplicationListener<ContextClosedEv
 		Set<String> neededByDataSources = new HashSet<>();
 		dataSources.forEach((name) -> addWithDependencies(name, neededByDataSources));
 		List<String> singletons = Arrays.asList(beanFactory.getSingletonNames());
-		// keeps the order in which Spring would destroy the publishers
+		// Register in reverse order of creation, which keeps the order in which Spring
+		// would destroy the publishers.
 		Collections.reverse(singletons);
 		for (String name : singletons) {
 			if (!neededByDataSources.contains(name) && isPublisher(beanFactory.getSingleton(name))) {

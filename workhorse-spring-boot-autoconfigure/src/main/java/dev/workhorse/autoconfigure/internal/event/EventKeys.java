@@ -24,9 +24,10 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Keeps apart events of different classes that reach one listener with the same key. The
- * first event holds the key in the listener's scope, where nodes of earlier releases look
- * for it. An event of another class holds it in a scope of that class.
+ * Keeps events of different classes from being treated as duplicates when they reach one
+ * listener with the same {@code @JobKey} value. The first event uses the key in the
+ * listener's scope, where nodes of earlier releases look for it. An event of another
+ * class then uses the key in a separate scope for that class.
  */
 final class EventKeys {
 
@@ -48,8 +49,9 @@ final class EventKeys {
 	}
 
 	/**
-	 * Create the request to try first. A key in the scope of the class takes precedence,
-	 * because it outlives the one in the listener's scope.
+	 * Create the request to try first. If the key already exists in the scope of the
+	 * event's class, use that scope, because the key there expires later than the one in
+	 * the listener's scope.
 	 */
 	EnqueueRequest request(DurableListener listener, Object event) {
 		String key = (listener.polymorphic()) ? PayloadType.of(event.getClass()).key(event) : null;
@@ -64,8 +66,8 @@ final class EventKeys {
 
 	/**
 	 * Create the request to try after a conflict.
-	 * @return the request, or {@code null} if the key is held for an event of the same
-	 * class
+	 * @return the request, or {@code null} if an earlier event of the same class already
+	 * has the key
 	 */
 	@Nullable EnqueueRequest afterConflict(DurableListener listener, Object event, EnqueueIdempotencyConflictException conflict) {
 		if (!listener.polymorphic() || !conflict.scope().equals(listener.jobType())) {
@@ -84,7 +86,8 @@ final class EventKeys {
 			return storedEvent != null && storedEvent.getClass() == event.getClass();
 		}
 		catch (PayloadException ex) {
-			// another version of the application published a class that this one lacks
+			// The stored event has a class that only another version of the application
+			// knows, so it differs from this event's class.
 			return false;
 		}
 	}
@@ -98,7 +101,7 @@ final class EventKeys {
 	}
 
 	private static String classScope(DurableListener listener, Object event) {
-		// the names together may be longer than a scope
+		// Hash the names, because together they may exceed the maximum length of a scope.
 		String names = listener.jobType() + "/" + event.getClass().getName();
 		return event.getClass().getSimpleName() + "/" + UUID.nameUUIDFromBytes(names.getBytes(StandardCharsets.UTF_8));
 	}

@@ -11,9 +11,10 @@ import org.springframework.validation.Errors;
 import org.springframework.validation.Validator;
 
 /**
- * Validates typed answers with the application's validator. If there is none for a class,
- * as in a test slice, it uses the Bean Validation provider on the class path. Both are
- * looked up with the first answer, because they may depend on beans that enqueue jobs.
+ * Validates the signal payloads that people enter, with the application's validator. If
+ * that validator is missing or does not support the class, as in a test slice, the Bean
+ * Validation provider on the class path is used. Both are looked up on first use, because
+ * they may depend on beans that enqueue jobs.
  */
 public final class AnswerValidator implements Validator {
 

@@ -13,30 +13,37 @@ import org.springframework.util.ClassUtils;
 import org.springframework.validation.Validator;
 
 /**
- * Lets Bean Validation describe only the first violations of a value. Hibernate Validator
- * keeps violations in a hash set, where those of equal elements of a list all collide, so
- * 10,000 take many seconds. A numbered placeholder for each message tells them apart.
- * Bean Validation is optional, so it is called by reflection.
+ * Makes Bean Validation build messages for only the first 100 violations of a value.
+ * Hibernate Validator keeps violations in a hash set, in which the violations of equal
+ * list elements all collide, so 10,000 violations take many seconds. Each further
+ * violation gets a numbered placeholder as its message, which gives it a distinct hash
+ * code. Bean Validation is optional, so it is called by reflection.
  */
 final class BoundedValidation {
 
-	private static final String SPRING = "org.springframework.validation.beanvalidation.";
+	private static final String SPRING_VALIDATION_PACKAGE = "org.springframework.validation.beanvalidation.";
 
-	/** A subclass may validate in its own way. */
-	private static final Set<String> FACTORIES = Set.of(SPRING + "LocalValidatorFactoryBean",
-			SPRING + "OptionalValidatorFactoryBean");
+	/**
+	 * The validator classes that can be wrapped. Subclasses are excluded, because they
+	 * may override how validation works.
+	 */
+	private static final Set<String> SUPPORTED_VALIDATORS = Set.of(
+			SPRING_VALIDATION_PACKAGE + "LocalValidatorFactoryBean",
+			SPRING_VALIDATION_PACKAGE + "OptionalValidatorFactoryBean");
 
-	private static final int MAX_DESCRIBED = 100;
+	private static final int MAX_MESSAGES = 100;
 
 	private BoundedValidation() {
 	}
 
 	/**
-	 * Return a validator for one value, whose errors must be {@link PayloadErrors}.
+	 * Return a validator that limits its messages. Use it for a single value, and pass it
+	 * a {@link PayloadErrors}, which recognizes the placeholders.
 	 */
 	static Validator of(Validator validator) {
-		// Without a provider, the optional factory supports nothing.
-		if (!FACTORIES.contains(validator.getClass().getName()) || !validator.supports(Object.class)) {
+		// OptionalValidatorFactoryBean supports no class if there is no Bean Validation
+		// provider.
+		if (!SUPPORTED_VALIDATORS.contains(validator.getClass().getName()) || !validator.supports(Object.class)) {
 			return validator;
 		}
 		try {
@@ -48,7 +55,7 @@ final class BoundedValidation {
 					firstMessagesOf(factory.getMethod("getMessageInterpolator").invoke(validator)));
 			Object configured = context.getMethod("messageInterpolator", interpolator)
 				.invoke(factory.getMethod("usingContext").invoke(validator), messages);
-			return (Validator) ClassUtils.forName(SPRING + "SpringValidatorAdapter", loader)
+			return (Validator) ClassUtils.forName(SPRING_VALIDATION_PACKAGE + "SpringValidatorAdapter", loader)
 				.getConstructor(ClassUtils.forName("jakarta.validation.Validator", loader))
 				.newInstance(context.getMethod("getValidator").invoke(configured));
 		}
@@ -60,7 +67,7 @@ final class BoundedValidation {
 	private static InvocationHandler firstMessagesOf(Object interpolator) {
 		AtomicInteger messages = new AtomicInteger();
 		return (proxy, method, arguments) -> {
-			if (method.getName().equals("interpolate") && messages.incrementAndGet() > MAX_DESCRIBED) {
+			if (method.getName().equals("interpolate") && messages.incrementAndGet() > MAX_MESSAGES) {
 				return PayloadErrors.UNDESCRIBED + messages;
 			}
 			try {

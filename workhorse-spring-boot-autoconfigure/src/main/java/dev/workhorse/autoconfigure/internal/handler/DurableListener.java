@@ -23,15 +23,16 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
  * @param event the events that it listens for
  * @param jobType the type of its jobs
  * @param queue the queue of its jobs
- * @param polymorphic whether the JSON of its events tells their classes apart
+ * @param polymorphic whether the event type has {@code @JsonTypeInfo}, so that the stored
+ * JSON names each event's class
  */
 public record DurableListener(ResolvableType event, String jobType, String queue, boolean polymorphic) {
 
 	private static final String TYPE_INFO = "com.fasterxml.jackson.annotation.JsonTypeInfo";
 
 	/**
-	 * Describe a handler method.
-	 * @return the listener, {@code null} if the method handles other jobs
+	 * Create the description of a handler method that is a durable listener.
+	 * @return the listener, {@code null} if the method is not a durable listener
 	 */
 	static @Nullable DurableListener of(Method method, Class<?> beanClass, JobHandlerMethod handler,
 			AnnotationValues values, String typeQueue) {
@@ -66,7 +67,7 @@ public record DurableListener(ResolvableType event, String jobType, String queue
 		reject(AnnotatedElementUtils.hasAnnotation(method, EventListener.class),
 				handler + " is an @EventListener, too, and would get each event twice",
 				"remove one of the annotations");
-		// checks its @JobKey
+		// Fails now if the event class has an invalid @JobKey.
 		PayloadType.of(event);
 	}
 

@@ -14,7 +14,8 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 
 /**
- * Checks {@link JobFailureHandler} methods, and the parameter that only they can take.
+ * Validates {@link JobFailureHandler} methods at startup, and checks that no other
+ * handler takes a {@link JobFailure} parameter.
  */
 final class FailureHandlerMethods {
 

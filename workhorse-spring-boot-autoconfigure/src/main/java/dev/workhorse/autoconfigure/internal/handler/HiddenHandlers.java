@@ -23,9 +23,10 @@ import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.ClassUtils;
 
 /**
- * Finds handlers that the return type of a lazy {@code @Bean} method hides. Creating
- * every lazy bean would defeat its purpose, so this class first reads which classes the
- * method instantiates. {@link LateHandlerDetector} reports the cases that this misses.
+ * Finds the handlers of a lazy bean whose {@code @Bean} method declares a supertype
+ * without those handlers. Creating every lazy bean would defeat lazy initialization, so
+ * this class first reads the method's bytecode to see which classes it instantiates.
+ * {@link LateHandlerDetector} reports the cases that this misses.
  */
 final class HiddenHandlers {
 
@@ -36,7 +37,7 @@ final class HiddenHandlers {
 
 	/**
 	 * Create a bean if it may have more handlers than its declared type.
-	 * @return the bean, or {@code null} if it was left alone
+	 * @return the bean, or {@code null} if it was not created
 	 */
 	static @Nullable Object createIfAny(ConfigurableListableBeanFactory beanFactory, String beanName,
 			Class<?> declared) {

@@ -26,7 +26,7 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * A handler method on a bean. The bean is asked for at every attempt, so that lazy and
+ * A handler method on a bean. The bean is looked up at every attempt, so that lazy and
  * scoped beans are created no earlier than their first job.
  */
 final class JobHandlerMethod implements Handler<Object> {
@@ -43,7 +43,10 @@ final class JobHandlerMethod implements Handler<Object> {
 
 	private final TransactionAttributes transactionAttributes;
 
-	/** The method to call on a bean of a class, which for a proxy is another one. */
+	/**
+	 * Caches the method to invoke for each runtime class of the bean. For a proxy, this
+	 * differs from the declared method.
+	 */
 	private final Map<Class<?>, Method> invocable = new ConcurrentHashMap<>();
 
 	JobHandlerMethod(BeanFactory beanFactory, String beanName, Class<?> beanClass, Method method) {
@@ -82,14 +85,15 @@ final class JobHandlerMethod implements Handler<Object> {
 	}
 
 	/**
-	 * Whether the method takes a payload that must be there.
+	 * Whether the method has a payload parameter that is not nullable.
 	 */
 	boolean requiresPayload() {
 		int payload = this.signature.payloadIndex();
 		return payload >= 0 && !isNullable(payload);
 	}
 
-	// Spring 6.2 has no Nullness, which would do this.
+	// Checks the annotations by hand, because Spring 6.2 does not have the Nullness class
+	// yet.
 	private boolean isNullable(int index) {
 		if (KotlinFunctions.isReflectable(this.method)) {
 			return KotlinFunctions.isNullable(this.method, index);

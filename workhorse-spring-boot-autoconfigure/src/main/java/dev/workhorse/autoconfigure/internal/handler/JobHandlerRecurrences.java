@@ -17,7 +17,7 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * When the jobs of a handler method recur.
+ * Turns the {@link Recurring} annotations of a handler method into recurring jobs.
  */
 final class JobHandlerRecurrences {
 

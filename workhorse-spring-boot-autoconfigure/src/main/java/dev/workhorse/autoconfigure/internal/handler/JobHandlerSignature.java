@@ -36,7 +36,10 @@ import org.springframework.util.ClassUtils;
  */
 record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> parameters) {
 
-	/** What a method may take besides the payload. */
+	/**
+	 * The parameter types that a handler method may take besides the payload, each with
+	 * the function that gets its value from the context.
+	 */
 	private static final Map<Class<?>, Function<JobContext, @Nullable Object>> CONTEXT_PARAMETERS = Map.of(
 			JobContext.class, (context) -> context, EventMetadata.class, JobContext::event, Occurrence.class,
 			JobContext::occurrence, JobFailure.class, JobContext::failure);
@@ -78,7 +81,8 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 	}
 
 	/**
-	 * Whether a parameter of this type is no payload.
+	 * Whether a parameter of this type is supplied from the {@link JobContext}, and so is
+	 * not the payload.
 	 */
 	static boolean isFromContext(Type type) {
 		return type instanceof Class<?> parameter && CONTEXT_PARAMETERS.containsKey(parameter);
@@ -96,8 +100,9 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 	}
 
 	/**
-	 * Looks where Spring looks: at the method and at the class of the bean, and at what
-	 * these override, extend and implement.
+	 * Reject a handler that Spring would call asynchronously. Like Spring, this checks
+	 * the method and the bean's class, including overridden methods, superclasses and
+	 * interfaces.
 	 */
 	private static void checkAsync(Method method, Class<?> beanClass, String description) {
 		for (String name : ASYNC_ANNOTATIONS) {

@@ -10,7 +10,8 @@ import dev.workhorse.handler.Subscription;
 import org.springframework.util.StringUtils;
 
 /**
- * The subscriptions of a handler method.
+ * Builds the event subscriptions of a handler method from its {@link JobHandler}
+ * annotation.
  */
 final class JobHandlerSubscriptions {
 

@@ -9,10 +9,12 @@ import org.springframework.transaction.interceptor.DelegatingTransactionAttribut
 import org.springframework.transaction.interceptor.RuleBasedTransactionAttribute;
 
 /**
- * The rules of one call of a {@code @Transactional} method in a job. Spring commits on a
- * checked exception, which it takes for a result that the method has chosen. This rolls
- * back if the exception comes from a stop, or passes undeclared from the work of a step.
- * A rule of the application, such as {@code noRollbackFor}, wins.
+ * The rollback rules for one call of a {@code @Transactional} method inside a job. By
+ * default, Spring commits on a checked exception, because it assumes that the method has
+ * thrown it deliberately. This class rolls back instead if Workhorse has stopped the
+ * handler, or if the work of a step has thrown a checked exception that the method does
+ * not declare. An explicit rule of the application, such as {@code noRollbackFor}, takes
+ * precedence.
  */
 final class JobTransactionAttribute extends DelegatingTransactionAttribute {
 
@@ -24,7 +26,10 @@ final class JobTransactionAttribute extends DelegatingTransactionAttribute {
 
 	private final long cancellationsSeenBefore;
 
-	/** Advice around the transaction may catch an exception, and rely on the commit. */
+	/**
+	 * Whether around advice runs outside the transaction. Such advice may catch an
+	 * exception as a fallback, and rely on the transaction having committed.
+	 */
 	private final boolean mayHaveFallback;
 
 	JobTransactionAttribute(RuleBasedTransactionAttribute rules, Method method, CurrentCall call) {
@@ -46,7 +51,9 @@ final class JobTransactionAttribute extends DelegatingTransactionAttribute {
 			return this.call.isStopped()
 					|| (!this.mayHaveFallback && !declares(ex) && this.call.mayRollBackForStep(ex));
 		}
-		// the handler may catch the exception of a service, and rely on its commit
+		// This is a service that the handler calls. The handler may catch its exception
+		// and rely on its commit, so roll back only if the stop of the job has reached
+		// this code.
 		return this.call.hasStopReachedCodeSince(this.cancellationsSeenBefore);
 	}
 

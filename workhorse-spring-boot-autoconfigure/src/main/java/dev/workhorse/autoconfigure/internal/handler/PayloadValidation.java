@@ -19,11 +19,11 @@ import org.springframework.validation.annotation.ValidationAnnotationUtils;
 
 /**
  * Validates the payload of a handler whose parameter is annotated with {@code @Valid} or
- * {@code @Validated}, as Spring does for controllers and messaging listeners. A payload
- * that is not valid will never be, so its job is not tried again.
+ * {@code @Validated}, as Spring does for controllers and messaging listeners. An invalid
+ * payload cannot become valid, so its job fails without a retry.
  *
  * @param validator the application's validator
- * @param hints what the annotation says, such as validation groups
+ * @param hints the validation hints from the annotation, such as validation groups
  */
 @SuppressWarnings("ArrayRecordComponent")
 record PayloadValidation(Validator validator, Object[] hints) {

@@ -5,10 +5,11 @@ import dev.workhorse.internal.handler.CurrentCall;
 import org.springframework.transaction.interceptor.RollbackRuleAttribute;
 
 /**
- * Rolls back for any exception once Workhorse has stopped the thread's handler. Spring
- * would commit half the work on a checked one, such as {@link InterruptedException}. A
- * rule that the application has written, such as {@code noRollbackFor}, is closer and
- * wins. Other threads never match. If the interceptor is a bean,
+ * A rollback rule that matches any exception once Workhorse has stopped the handler on
+ * the current thread. Without it, Spring would commit half-finished work on a checked
+ * exception, such as {@link InterruptedException}. A rule of the application, such as
+ * {@code noRollbackFor}, is a closer match and takes precedence. The rule never matches
+ * on threads that run no handler. If the transaction interceptor is a bean,
  * {@link JobTransactionAttribute} decides instead.
  */
 final class RollbackOnStopRule extends RollbackRuleAttribute {

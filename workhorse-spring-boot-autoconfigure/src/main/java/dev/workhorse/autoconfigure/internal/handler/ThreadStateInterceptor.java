@@ -19,8 +19,8 @@ import org.springframework.web.context.request.RequestAttributes;
 import org.springframework.web.context.request.RequestContextHolder;
 
 /**
- * Restores the user, locale and request of a thread after each job, so that the next job
- * does not run with those that a handler or an interceptor has left behind.
+ * Restores a thread's security, locale and request context after each job, so that the
+ * next job does not inherit values that a handler or an interceptor has left behind.
  */
 public final class ThreadStateInterceptor implements WorkhorseInterceptor {
 
@@ -69,7 +69,8 @@ public final class ThreadStateInterceptor implements WorkhorseInterceptor {
 
 	private static final class Security {
 
-		// Saves the user and not the context, which a handler can change in place.
+		// Saves the Authentication rather than the SecurityContext, because a handler can
+		// modify the context in place.
 		static Runnable save() {
 			Authentication before = SecurityContextHolder.getContext().getAuthentication();
 			return () -> {

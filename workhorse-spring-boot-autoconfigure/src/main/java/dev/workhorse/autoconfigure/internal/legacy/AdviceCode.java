@@ -28,12 +28,14 @@ import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.ClassUtils;
 
 /**
- * Reads the bytecode of a class, to follow a join point from an advice to its
- * {@code proceed()}.
+ * Reads the bytecode of an AOP advice to guess whether it lets a {@link SuspendExecution}
+ * pass. It follows the join point from the advice method to the call of
+ * {@code proceed()}, and looks for catches of {@code Throwable} or {@code Error} on the
+ * way.
  */
 final class AdviceCode extends ClassVisitor {
 
-	/** By name, because AspectJ is optional. */
+	/** The types of join points. They are given by name, because AspectJ is optional. */
 	private static final Set<String> JOIN_POINTS = Set.of("org/aspectj/lang/ProceedingJoinPoint",
 			"org/aopalliance/intercept/MethodInvocation");
 
@@ -41,7 +43,11 @@ final class AdviceCode extends ClassVisitor {
 
 	private static final String SUSPEND_EXECUTION = Type.getInternalName(SuspendExecution.class);
 
-	/** Compilers write try-with-resources and Kotlin's use as catches of Throwable. */
+	/**
+	 * Compilers translate try-with-resources and Kotlin's {@code use} into catches of
+	 * {@code Throwable}. This maps the method that such generated code calls to the
+	 * number of catch blocks that were generated with it.
+	 */
 	private static final Map<String, Integer> GENERATED_CATCHES_BY_CALL = Map.of("addSuppressed", 2, "closeFinally", 1);
 
 	private final Class<?> advice;
@@ -75,13 +81,15 @@ final class AdviceCode extends ClassVisitor {
 
 	static boolean letsWaitsPass(Class<?> interceptor, String declaringClass) {
 		AdviceCode code = new AdviceCode(interceptor, declaringClass.replace('.', '/'));
-		// a lambda does not tell which of those in its class it is
+		// A lambda's class does not reveal which lambda of the declaring class it is, so
+		// check all interceptor lambdas of that class.
 		return (ClassUtils.isLambdaClass(interceptor)) ? code.follow(code.interceptorLambdas, Set.of()) == Use.PASSES
 				: code.letsWaitsPassIn(INVOKE);
 	}
 
 	private boolean letsWaitsPassIn(String method) {
-		// as released, a try-with-resources excuses every catch in its method here
+		// For compatibility with earlier releases, this check ignores every catch in a
+		// method that has a try-with-resources.
 		boolean classIsPlain = any((body) -> body.proceeds) && !any(
 				(body) -> body.passesJoinPointElsewhere() || (body.catchesErrors() && !body.triesWithResources));
 		return classIsPlain || any((body) -> body.usesSuspendExecution)
@@ -105,7 +113,8 @@ final class AdviceCode extends ClassVisitor {
 	}
 
 	private Use useIn(String method, Set<Call> path) {
-		// an object that keeps the join point may be a callback
+		// An object that receives the join point in its constructor may be a callback,
+		// whose caller may catch the error.
 		if (method.startsWith("<init>")) {
 			return this.methods.values()
 				.stream()
@@ -120,7 +129,8 @@ final class AdviceCode extends ClassVisitor {
 		if (this.superName != null) {
 			return new AdviceCode(this.advice, this.superName).useIn(method, path);
 		}
-		// an abstract method that proceeds returns the handler's result
+		// The method's code is not available. If it returns Object, assume that it
+		// proceeds and returns the handler's result.
 		return (method.endsWith(")Ljava/lang/Object;")) ? Use.MAY_CATCH : Use.ONLY_READS;
 	}
 
@@ -135,7 +145,10 @@ final class AdviceCode extends ClassVisitor {
 		return Stream.of(Type.getArgumentTypes(descriptor)).map(Type::getInternalName).anyMatch(JOIN_POINTS::contains);
 	}
 
-	/** What code does with a join point. A later constant outweighs an earlier one. */
+	/**
+	 * How code uses a join point: it only reads it, proceeds and lets errors pass, or
+	 * proceeds and may catch errors. When two uses are combined, the later constant wins.
+	 */
 	private enum Use {
 
 		ONLY_READS, PASSES, MAY_CATCH;
@@ -165,7 +178,10 @@ final class AdviceCode extends ClassVisitor {
 
 		private boolean triesWithResources;
 
-		/** The handlers that the last call accounts for, if a rethrow follows it. */
+		/**
+		 * The number of compiler-generated catch blocks that the last method call
+		 * indicates. They count only if the next instruction rethrows.
+		 */
 		private int generatedCatchesOfLastCall;
 
 		private int generatedCatches;

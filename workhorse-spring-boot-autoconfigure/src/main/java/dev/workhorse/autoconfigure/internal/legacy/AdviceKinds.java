@@ -16,9 +16,10 @@ import org.springframework.cache.interceptor.AbstractCacheInvoker;
 import org.springframework.util.ClassUtils;
 
 /**
- * Guesses how an advice should see a wait, for applications that have not set
- * {@code workhorse.advice.hide-waits-from}. The {@link SuspendExecution} passes only
- * through advice that does not seem to count it as a failure.
+ * Guesses whether an AOP advice should see a handler's wait as a thrown
+ * {@link SuspendExecution} or as a normal return, for applications that have not set
+ * {@code workhorse.advice.hide-waits-from}. The error is thrown only through advice that
+ * does not seem to treat it as a failure.
  */
 public final class AdviceKinds {
 

@@ -20,7 +20,7 @@ import dev.workhorse.payload.internal.JacksonMembers;
 import org.springframework.core.ResolvableType;
 
 /**
- * The property names that one mapper finds in the declarations of classes.
+ * Caches the JSON property names that one mapper expects for each class.
  */
 final class DeclaredNames {
 
@@ -33,7 +33,8 @@ final class DeclaredNames {
 	}
 
 	/**
-	 * Return the members of a type, or none if they are not fixed.
+	 * Return the JSON members of a type by name, or an empty map if the type has no fixed
+	 * set of members.
 	 */
 	Map<String, ResolvableType> of(Type type) {
 		return this.members.computeIfAbsent(type, (key) -> {
@@ -49,7 +50,8 @@ final class DeclaredNames {
 	}
 
 	/**
-	 * Return the names in JSON that are neither declared nor keys of a map.
+	 * Return the member names in the JSON that the type does not declare. The keys of a
+	 * map do not count.
 	 */
 	Set<String> undeclaredNamesIn(String json, Type type) {
 		Set<String> others = new HashSet<>();
@@ -58,7 +60,7 @@ final class DeclaredNames {
 			collect(parser, ResolvableType.forType(type), others);
 		}
 		catch (IOException ex) {
-			// reading the JSON reports this
+			// Ignore invalid JSON here; the error is reported when the payload is read.
 		}
 		return others;
 	}
@@ -77,7 +79,8 @@ final class DeclaredNames {
 			boolean map = Map.class.isAssignableFrom(type.toClass());
 			Map<String, ResolvableType> declared = of(JacksonMembers.resolve(type));
 			for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
-				// A mapper may know such a name, and yet omit it when it writes back.
+				// Do not count a member with an empty value as unknown: a mapper may know
+				// the name, and still omit the member when it writes the value again.
 				boolean empty = parser.nextToken() == JsonToken.VALUE_NULL
 						|| (declared.isEmpty() && parser.getText().isBlank());
 				if (!map && !empty && !declared.containsKey(name)) {

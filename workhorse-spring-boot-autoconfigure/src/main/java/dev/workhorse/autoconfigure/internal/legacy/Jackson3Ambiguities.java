@@ -30,12 +30,15 @@ import tools.jackson.databind.ser.ValueSerializerModifier;
 
 /**
  * Warns of JSON that means one value to Jackson 2 and another to Jackson 3. Stored JSON
- * does not say who wrote it, so no reader can correct it. The checks run when Jackson
- * first meets a class.
+ * does not record which version wrote it, so a reader cannot correct the difference. The
+ * checks run when Jackson first builds a serializer or deserializer for a class.
  */
 public final class Jackson3Ambiguities {
 
-	/** Each copy of a mapper meets a class again. */
+	/**
+	 * Reports each warning only once, although every copy of a mapper inspects the same
+	 * classes again.
+	 */
 	private final SetupWarnings warnings = SetupWarnings.shared();
 
 	public JacksonModule module() {
@@ -73,8 +76,9 @@ public final class Jackson3Ambiguities {
 	}
 
 	/**
-	 * Whether a class holds a collection or map that no property stands for. If not, a
-	 * getter without a field returns a computed value.
+	 * Whether a class has a collection or map field that belongs to no JSON property. If
+	 * it has none, a getter without a matching field must return a computed value, so
+	 * nothing is lost.
 	 */
 	private static boolean hasHiddenContainer(BeanDescription bean) {
 		Set<String> names = new HashSet<>(bean.getIgnoredPropertyNames());

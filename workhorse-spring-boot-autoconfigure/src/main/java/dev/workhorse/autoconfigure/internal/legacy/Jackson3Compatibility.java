@@ -70,7 +70,8 @@ public final class Jackson3Compatibility extends ValueDeserializerModifier {
 	}
 
 	/**
-	 * Return a copy of a mapper that writes values as Jackson 2 does by default.
+	 * Return a copy of a Jackson 3 mapper that writes values as Jackson 2 does by
+	 * default.
 	 */
 	public static JsonMapper writingLikeJackson2(JsonMapper mapper) {
 		return mapper.rebuild()

@@ -30,9 +30,10 @@ import tools.jackson.databind.module.SimpleModule;
 import org.springframework.util.ObjectUtils;
 
 /**
- * Sets the final fields that Jackson 3 writes, but by default only Jackson 2 reads. A
- * field whose value already has the stored JSON keeps it, since reading would turn a
- * {@code BigDecimal} in a map into a {@code Double}, and lose the map's order.
+ * Makes Jackson 3 restore final fields. It writes them, but by default only Jackson 2
+ * reads them back. A field keeps its initial value if that value already produces the
+ * stored JSON, because reading would turn a {@code BigDecimal} in a map into a
+ * {@code Double}, and lose the map's order.
  */
 public final class Jackson3FinalFields extends ValueDeserializerModifier {
 
@@ -64,7 +65,7 @@ public final class Jackson3FinalFields extends ValueDeserializerModifier {
 			BeanDeserializerBuilder builder) {
 		for (BeanPropertyDefinition definition : bean.get().findProperties()) {
 			SettableBeanProperty property = builder.findProperty(definition.getFullName());
-			// Jackson sets an annotated field in any case.
+			// Skip fields with @JsonProperty, which Jackson always sets.
 			if (property != null && property.getMember() instanceof AnnotatedField field
 					&& Modifier.isFinal(field.getModifiers()) && !field.hasAnnotation(JsonProperty.class)) {
 				builder.addOrReplaceProperty(new FinalField(property), true);
@@ -84,16 +85,18 @@ public final class Jackson3FinalFields extends ValueDeserializerModifier {
 	}
 
 	/**
-	 * The handler may add to an empty collection, as it can with Jackson 2. Any other
-	 * class stays, since it may be a view of another field, or have an order.
+	 * Whether a value is one of the JDK's empty immutable collections. Such a value is
+	 * replaced by the deserialized collection, so that the handler can add to it, as it
+	 * can with Jackson 2. A collection of any other class is kept, because it may be a
+	 * view of another field, or have its own order.
 	 */
 	private static boolean isEmptyAndImmutable(@Nullable Object value) {
 		return value != null && IMMUTABLE_COLLECTIONS.contains(value.getClass()) && ObjectUtils.isEmpty(value);
 	}
 
 	private boolean isStoredAs(@Nullable Object initial, @Nullable Object stored, JavaType type) {
-		// Other classes may read state that they do not write, and a time may be the
-		// present.
+		// Always use the stored value for application classes, which may read state that
+		// they do not write, and for times, whose initial value may be the current time.
 		if (initial instanceof Date || initial instanceof Calendar || initial instanceof Temporal
 				|| (!type.isContainerType() && !type.isRecordType() && !type.isEnumType()
 						&& !type.getRawClass().getPackageName().startsWith("java."))) {
@@ -112,7 +115,8 @@ public final class Jackson3FinalFields extends ValueDeserializerModifier {
 		return this.overwriting.valueToTree(value);
 	}
 
-	// PostgreSQL returns 2.0E7 as 20000000.
+	// Compares doubles by numeric value, because PostgreSQL's jsonb returns 2.0E7 as
+	// 20000000.
 	private static int compare(JsonNode initial, JsonNode stored) {
 		boolean same = initial.equals(stored) || (initial.isDouble() && stored.isNumber()
 				&& initial.decimalValue().compareTo(stored.decimalValue()) == 0);

@@ -35,8 +35,8 @@ import tools.jackson.databind.util.TokenBuffer;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Connects Jackson 3 to {@link Spellings}, and its unknown enum constants to
- * {@link ValueSpellings}.
+ * Lets Jackson 3 read JSON that Jackson 2 spelled differently. Unknown property names are
+ * passed to {@link Spellings}, and unknown enum constants to {@link ValueSpellings}.
  */
 public final class Jackson3Spellings extends DeserializationProblemHandler {
 
@@ -50,8 +50,8 @@ public final class Jackson3Spellings extends DeserializationProblemHandler {
 	}
 
 	/**
-	 * Return a module that shows this handler the unknown properties of classes that are
-	 * annotated to ignore them.
+	 * Return a module that makes Jackson report unknown properties to this handler, even
+	 * for classes that are annotated to ignore them.
 	 */
 	public static JacksonModule unknownProperties() {
 		return new SimpleModule("workhorse-unknown-properties")
@@ -60,7 +60,8 @@ public final class Jackson3Spellings extends DeserializationProblemHandler {
 				@Override
 				public BeanDeserializerBuilder updateBuilder(DeserializationConfig config,
 						BeanDescription.Supplier bean, BeanDeserializerBuilder builder) {
-					// a handler of the application could reject them
+					// Only if the application has no problem handler of its own, which
+					// could reject the unknown properties.
 					if (!config.isEnabled(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
 							&& config.getProblemHandlers().next() == null) {
 						builder.setIgnoreUnknownProperties(false);
@@ -72,7 +73,9 @@ public final class Jackson3Spellings extends DeserializationProblemHandler {
 	}
 
 	/**
-	 * Return the module for the mapper of the second reading.
+	 * Return a module that renames stored properties to the names which the class
+	 * expects. It is used when the JSON is read a second time, after the first reading
+	 * has found differently spelled names.
 	 */
 	public JacksonModule respeller(BiPredicate<BeanDeserializerBase, BeanDescription> hasFixedMembers) {
 		return new SimpleModule("workhorse-respeller").setDeserializerModifier(new ValueDeserializerModifier() {
@@ -126,7 +129,8 @@ public final class Jackson3Spellings extends DeserializationProblemHandler {
 		return false;
 	}
 
-	// Jackson 2 finds accessors that Jackson 3 overlooks, such as getxPosition().
+	// Warns if a stored property matches a field that Jackson 3 does not read. Jackson 2
+	// finds accessors that Jackson 3 overlooks, such as getxPosition().
 	private static void reportOverlookedField(Class<?> type, String name) {
 		Field field = ReflectionUtils.findField(type, name);
 		if (field != null && (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0) {
@@ -152,7 +156,8 @@ public final class Jackson3Spellings extends DeserializationProblemHandler {
 			return new Reader(plain, this.names);
 		}
 
-		// An unwrapped object is also given the properties of its owner.
+		// Do not rename the properties of a @JsonUnwrapped object, because it also
+		// receives the properties of the enclosing object.
 		@Override
 		@SuppressWarnings("unchecked")
 		public ValueDeserializer<Object> unwrappingDeserializer(DeserializationContext context, NameTransformer names) {
@@ -161,7 +166,7 @@ public final class Jackson3Spellings extends DeserializationProblemHandler {
 
 		@Override
 		public Object deserialize(JsonParser parser, DeserializationContext context) {
-			// after a type id, the parser is already within the object
+			// If a type id was read first, the parser is already inside the object.
 			boolean within = parser.hasToken(JsonToken.PROPERTY_NAME);
 			if (!within && !parser.hasToken(JsonToken.START_OBJECT)) {
 				return super.deserialize(parser, context);

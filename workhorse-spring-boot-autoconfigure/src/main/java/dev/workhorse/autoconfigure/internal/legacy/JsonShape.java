@@ -17,8 +17,9 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import dev.workhorse.payload.PayloadException;
 
 /**
- * Counts the texts, numbers and booleans that JSON has under each path of member names.
- * Values and their order do not count, since a deserializer may normalize them.
+ * Summarizes the structure of a JSON document by counting the strings, numbers and
+ * booleans under each path of member names. The values themselves and their order are
+ * ignored, because a deserializer may normalize them.
  */
 final class JsonShape {
 
@@ -26,8 +27,11 @@ final class JsonShape {
 		.streamReadConstraints(StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).build())
 		.build();
 
-	/** Paths are hashed, because together they can be far longer than the JSON. */
-	private final Map<Place, Integer> counts = new HashMap<>();
+	/**
+	 * The number of values by path and kind. Paths are stored as hashes, because together
+	 * they can be far longer than the JSON.
+	 */
+	private final Map<PathAndKind, Integer> counts = new HashMap<>();
 
 	private final Set<String> names = new HashSet<>();
 
@@ -47,7 +51,8 @@ final class JsonShape {
 					case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> count(path, "number");
 					case VALUE_TRUE, VALUE_FALSE -> count(path, "boolean");
 					default -> {
-						// the elements of an array share its path, and null is no value
+						// Nothing to count: array elements use the path of their array,
+						// and null does not count as a value.
 					}
 				}
 			}
@@ -57,7 +62,8 @@ final class JsonShape {
 		}
 	}
 
-	// A mapper also writes an empty array for a list that it cannot read.
+	// Records the member's name unless its value is an empty array, which a mapper also
+	// writes for a list that it failed to read.
 	private void noteName(JsonParser parser, JsonToken token) {
 		if (token.isScalarValue() || token == JsonToken.END_OBJECT) {
 			JsonStreamContext owner = parser.getParsingContext();
@@ -70,7 +76,8 @@ final class JsonShape {
 		}
 	}
 
-	// Many applications read blank text as null, which is no loss.
+	// Counts blank strings separately, because many applications read them as null, which
+	// loses no data.
 	private void countText(long path, String text) {
 		if (text.isBlank()) {
 			this.blanks++;
@@ -81,7 +88,7 @@ final class JsonShape {
 	}
 
 	private void count(long path, String kind) {
-		this.counts.merge(new Place(path, kind), 1, Integer::sum);
+		this.counts.merge(new PathAndKind(path, kind), 1, Integer::sum);
 	}
 
 	private static long extend(long path, String name) {
@@ -89,7 +96,7 @@ final class JsonShape {
 	}
 
 	/**
-	 * Return the names of all members but empty arrays.
+	 * Return the names of all members, except those whose value is an empty array.
 	 */
 	Set<String> names() {
 		return this.names;
@@ -100,27 +107,28 @@ final class JsonShape {
 	}
 
 	/**
-	 * Count the values that other JSON lacks, or has as another kind.
+	 * Count the values of this JSON that the other JSON lacks, or has as another kind,
+	 * such as a string instead of a number.
 	 */
 	int missingFrom(JsonShape other) {
 		return this.counts.entrySet()
 			.stream()
-			.mapToInt((place) -> Math.max(0, place.getValue() - other.counts.getOrDefault(place.getKey(), 0)))
+			.mapToInt((entry) -> Math.max(0, entry.getValue() - other.counts.getOrDefault(entry.getKey(), 0)))
 			.sum();
 	}
 
 	/**
-	 * Return whether other JSON has one of the values as another kind, such as a number
-	 * as text.
+	 * Return whether the other JSON has one of this JSON's values as another kind, such
+	 * as a string instead of a number.
 	 */
 	boolean changesKindIn(JsonShape other) {
-		Set<Long> paths = other.counts.keySet().stream().map(Place::path).collect(Collectors.toSet());
+		Set<Long> paths = other.counts.keySet().stream().map(PathAndKind::path).collect(Collectors.toSet());
 		return this.counts.keySet()
 			.stream()
-			.anyMatch((place) -> paths.contains(place.path()) && !other.counts.containsKey(place));
+			.anyMatch((entry) -> paths.contains(entry.path()) && !other.counts.containsKey(entry));
 	}
 
-	private record Place(long path, String kind) {
+	private record PathAndKind(long path, String kind) {
 	}
 
 }

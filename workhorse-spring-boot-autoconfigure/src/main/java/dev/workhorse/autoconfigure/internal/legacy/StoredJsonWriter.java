@@ -22,11 +22,13 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Chooses the mapper that writes if an application prefers Jackson 2 and has not set
- * {@code workhorse.payload.mapper}. Earlier releases wrote with Jackson 3 there, and with
- * Jackson 2 on Spring Boot 3.5. Their nodes, event filters and handlers of maps
- * understand only one form, so the stored jobs decide. If the mappers name properties
- * differently, only names count, since a caller can put any value into a map.
+ * Chooses at startup which Jackson version writes payloads, if an application prefers
+ * Jackson 2 and has not set {@code workhorse.payload.mapper}. In such an application,
+ * earlier releases wrote with Jackson 3 on Spring Boot 4, and with Jackson 2 on Spring
+ * Boot 3.5. Nodes of those releases, event filters and handlers that take a map
+ * understand only one of the two forms, so this class keeps the mapper that wrote the
+ * latest stored jobs. If the two mappers name properties differently, only the names are
+ * compared, because a caller can put any value into a map.
  */
 public final class StoredJsonWriter implements SmartLifecycle {
 
@@ -38,7 +40,10 @@ public final class StoredJsonWriter implements SmartLifecycle {
 
 	private static final int MAX_JOBS = 1_000;
 
-	/** Null if there is nothing to choose. */
+	/**
+	 * The codec whose writing mapper is to be chosen, or {@code null} if there is no
+	 * choice to make.
+	 */
 	private final @Nullable TwoMappersCodec codec;
 
 	private final ObjectProvider<Jobs> jobs;
@@ -83,7 +88,7 @@ public final class StoredJsonWriter implements SmartLifecycle {
 	}
 
 	/**
-	 * Examine the latest job of each type, until one shows its mapper.
+	 * Examine the latest job of each type, until a payload reveals which mapper wrote it.
 	 */
 	private Evidence examineLatestJobs(TwoMappersCodec codec, Map<String, Type> payloads, boolean namesDiffer) {
 		Set<String> examined = new HashSet<>();
@@ -105,7 +110,8 @@ public final class StoredJsonWriter implements SmartLifecycle {
 			}
 		}
 		catch (RuntimeException ex) {
-			// the schema may not exist yet, or the store may depend on a tenant
+			// Not an error: the schema may not exist yet, or the job store may depend on
+			// a current tenant.
 			logger.debug("Could not read the latest jobs", ex);
 		}
 		return new Evidence(null, hasUnhandledType);
@@ -121,23 +127,26 @@ public final class StoredJsonWriter implements SmartLifecycle {
 		return this.running;
 	}
 
-	// before the web server, listeners and the worker
+	// Starts in the first phase, before the web server, message listeners or the worker
+	// can write JSON.
 	@Override
 	public int getPhase() {
 		return Integer.MIN_VALUE;
 	}
 
 	/**
-	 * What the latest jobs show.
+	 * The result of examining the latest jobs.
 	 *
-	 * @param writer the mapper that wrote them
-	 * @param hasUnhandledType whether one has a type that only other nodes can judge
+	 * @param writer the mapper that wrote them, or {@code null} if that is unknown
+	 * @param hasUnhandledType whether one of the jobs has a type without a handler on
+	 * this node, so that its payload could not be examined
 	 */
 	private record Evidence(@Nullable Mapper writer, boolean hasUnhandledType) {
 	}
 
 	/**
-	 * Shows the naming strategy of a mapper, whichever handlers this node has.
+	 * A sample class for comparing the naming strategies of the two mappers, even on a
+	 * node without handlers.
 	 *
 	 * @param twoWords a name that the strategies spell differently
 	 */

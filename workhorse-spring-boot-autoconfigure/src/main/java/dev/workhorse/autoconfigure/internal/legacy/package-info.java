@@ -1,6 +1,6 @@
 /**
- * Guesses that released applications rely on. Narrow one where it is wrong, but do not
- * extend it.
+ * Heuristics about AOP advice and Jackson versions that existing applications rely on.
+ * Restrict a heuristic where it gives a wrong result, but do not extend it to new cases.
  */
 @NullMarked
 package dev.workhorse.autoconfigure.internal.legacy;

@@ -11,7 +11,8 @@ import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.deser.jdk.NumberDeserializers.NumberDeserializer;
 
 /**
- * Shows {@link LostDigits} the numbers that Jackson 3 reads without a declared type.
+ * Passes the decimals that Jackson 3 reads into a {@code Number} to {@link LostDigits},
+ * which checks whether precision was lost.
  */
 final class Jackson3Decimals extends ValueDeserializerModifier {
 

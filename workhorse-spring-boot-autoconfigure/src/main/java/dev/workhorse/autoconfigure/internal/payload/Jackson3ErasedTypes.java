@@ -21,7 +21,8 @@ import tools.jackson.databind.ser.bean.BeanSerializerBase;
 import tools.jackson.databind.util.NameTransformer;
 
 /**
- * Makes Jackson 3 write the ids of {@link ErasedTypes}.
+ * Makes Jackson 3 write the type ids that it would omit inside generic values because of
+ * type erasure, see {@link ErasedTypes}.
  */
 final class Jackson3ErasedTypes extends ValueSerializerModifier {
 
@@ -61,7 +62,7 @@ final class Jackson3ErasedTypes extends ValueSerializerModifier {
 	}
 
 	/**
-	 * Adds the type property when Jackson asks for a value without it.
+	 * A serializer that adds the type id when Jackson would write the value without one.
 	 */
 	private final class TypedSerializer extends ValueSerializer<Object> {
 

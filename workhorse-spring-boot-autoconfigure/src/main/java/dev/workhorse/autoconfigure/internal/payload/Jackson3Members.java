@@ -25,7 +25,7 @@ import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 
 /**
- * Asks Jackson 3's deserializer of a class which members it reads.
+ * Lists the JSON members of a class by inspecting its Jackson 3 deserializer.
  */
 final class Jackson3Members {
 

@@ -8,7 +8,8 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.util.JsonGeneratorDelegate;
 
 /**
- * Starts the array of each {@link Set} with {@link PayloadCodec#SET_MARKER}.
+ * A JSON generator that writes {@link PayloadCodec#SET_MARKER} as the first element of
+ * each {@link Set}, so that sets can be compared regardless of their order.
  */
 final class Jackson3SetMarker extends JsonGeneratorDelegate {
 

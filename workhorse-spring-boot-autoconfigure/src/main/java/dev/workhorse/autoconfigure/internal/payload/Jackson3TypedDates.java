@@ -22,8 +22,9 @@ import tools.jackson.databind.util.ClassUtil;
 import tools.jackson.databind.util.TokenBuffer;
 
 /**
- * Adds the check of {@link TypedDates} to Jackson 3's own deserializers, and leaves those
- * of the application alone.
+ * Makes Jackson 3's built-in date and time deserializers reject invalid input that they
+ * would otherwise adjust, see {@link TypedDates}. The application's own deserializers are
+ * not changed.
  */
 final class Jackson3TypedDates extends SimpleModule {
 
@@ -50,7 +51,8 @@ final class Jackson3TypedDates extends SimpleModule {
 	}
 
 	/**
-	 * No modifier sees a deserializer that a member names.
+	 * Wraps deserializers that are named in {@code @JsonDeserialize(using = ...)},
+	 * because Jackson does not pass those to a deserializer modifier.
 	 */
 	private static final class ByAnnotation extends NopAnnotationIntrospector {
 

@@ -24,7 +24,7 @@ final class DependentProperties {
 	}
 
 	/**
-	 * Check all such properties.
+	 * Check every property whose effect depends on another property.
 	 * @param queues the prefixes of the queues
 	 * @return a warning for each property that is ignored
 	 */
@@ -65,7 +65,8 @@ final class DependentProperties {
 			return this.binder.bind(name, Bindable.of(type)).map(condition::test).orElseGet(() -> false);
 		}
 		catch (BindException ex) {
-			// The class that the property belongs to reports an invalid value.
+			// Ignore an invalid value here; the properties class reports it when it is
+			// bound.
 			return false;
 		}
 	}

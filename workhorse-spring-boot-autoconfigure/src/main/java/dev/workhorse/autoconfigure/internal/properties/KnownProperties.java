@@ -43,7 +43,7 @@ final class KnownProperties {
 		add(ENDPOINT.append("anonymous-access"), String.class);
 		add(ENDPOINT.append("roles"), List.class);
 		add(ENDPOINT.append("show-values"), String.class);
-		// Spring Boot reads these itself.
+		// Spring Boot defines these properties for every actuator endpoint.
 		List.of("access", "enabled", "cache.time-to-live").forEach((name) -> add(ENDPOINT.append(name), Object.class));
 		add(QUEUES.append("default"), WorkhorseProperties.Queue.class);
 		configured.stream()
@@ -90,11 +90,12 @@ final class KnownProperties {
 	}
 
 	/**
-	 * Find the property that an unknown name most likely stands for.
+	 * Suggest the known property that the user most likely meant by an unknown name.
 	 */
 	String nearest(ConfigurationPropertyName name) {
 		int first = QUEUES.getNumberOfElements();
-		// Spring Boot splits a queue name at dots, unless it is in brackets.
+		// Spring Boot splits a queue name at dots unless the name is in brackets, so
+		// suggest the form with brackets.
 		for (int end = first + 1; QUEUES.isAncestorOf(name) && end < name.getNumberOfElements(); end++) {
 			String setting = name.subName(end).toString().replace('.', '-');
 			if (contains(ConfigurationPropertyName.adapt(QUEUES + ".default." + setting, '.'))) {
@@ -104,7 +105,8 @@ final class KnownProperties {
 				return "%s[%s].%s".formatted(QUEUES, queue, setting);
 			}
 		}
-		// a setting in the wrong place is likelier than a misspelling of another one
+		// Prefer a known property with the same last segment: a setting under the wrong
+		// prefix is more likely than a misspelling of another setting.
 		List<ConfigurationPropertyName> sameSetting = names().stream()
 			.filter((known) -> known.getLastElement(Form.UNIFORM).equals(name.getLastElement(Form.UNIFORM)))
 			.filter((known) -> name.getParent().isAncestorOf(known))

@@ -12,8 +12,8 @@ import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
 /**
- * Says which property is to blame when the core finds a setting out of its bounds. The
- * bounds themselves are known in one place, the core.
+ * Translates the core's error about a setting that is out of bounds into an error that
+ * names the configuration property. The bounds themselves are checked only in the core.
  */
 public final class PropertyBounds {
 
@@ -21,7 +21,7 @@ public final class PropertyBounds {
 
 	static {
 		add("schema", "workhorse.schema.name", (properties) -> properties.schema().name());
-		// never the value, which is a secret
+		// Never show the value in an error, because it is a secret.
 		add("pepper", "workhorse.keys.pepper", (properties) -> "");
 		add("idempotencyTtl", "workhorse.enqueue.idempotency-ttl",
 				(properties) -> properties.enqueue().idempotencyTtl());
@@ -62,7 +62,8 @@ public final class PropertyBounds {
 	}
 
 	/**
-	 * Blame the property of one queue, which has the name of the setting.
+	 * Apply the settings of one queue, and report a value that is out of bounds under its
+	 * property, {@code workhorse.worker.queues.<name>.<setting>}.
 	 */
 	public static void checkQueue(String name, Runnable configuration) {
 		try {
@@ -78,7 +79,8 @@ public final class PropertyBounds {
 	}
 
 	private RuntimeException toPropertyViolation(InvalidRequestException ex) {
-		// retryPolicy.delay is a part of retryPolicy
+		// For a nested field such as retryPolicy.delay, fall back to the property of its
+		// first segment.
 		Property property = PROPERTIES.getOrDefault(ex.field(), PROPERTIES.get(ex.field().split("\\.", 2)[0]));
 		if (property == null) {
 			return ex;
@@ -96,10 +98,10 @@ public final class PropertyBounds {
 	}
 
 	/**
-	 * A property that ends in a setting of the core.
+	 * A configuration property whose value is passed to a setting of the core.
 	 *
 	 * @param name the name of the property
-	 * @param value reads what it is set to
+	 * @param value reads the configured value
 	 */
 	private record Property(String name, Function<WorkhorseProperties, @Nullable Object> value) {
 

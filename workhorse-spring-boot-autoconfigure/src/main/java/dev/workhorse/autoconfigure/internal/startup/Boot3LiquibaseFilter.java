@@ -15,9 +15,9 @@ import org.springframework.core.io.ResourceLoader;
 
 /**
  * Spring Boot 3 runs Liquibase whenever it is on the class path, and fails if there is no
- * changelog. Since Workhorse puts it there, this filter skips that auto-configuration
- * unless the application has the default changelog or a {@code spring.liquibase}
- * property.
+ * changelog. Since Workhorse puts Liquibase on the class path, this filter skips that
+ * auto-configuration unless the application has the default changelog or a
+ * {@code spring.liquibase} property.
  */
 final class Boot3LiquibaseFilter implements AutoConfigurationImportFilter, EnvironmentAware, ResourceLoaderAware {
 

@@ -17,7 +17,8 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
 
 /**
- * Finds the JSON columns of an entity whose types only Jackson 3 maps as declared.
+ * Finds the JSON columns of an entity whose types rely on Jackson 3, so that Jackson 2
+ * would map them differently.
  */
 final class JsonColumns {
 

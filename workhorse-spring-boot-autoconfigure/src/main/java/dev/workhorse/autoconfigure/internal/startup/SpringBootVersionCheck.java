@@ -14,8 +14,9 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 
 /**
- * Says that Workhorse needs Spring Boot 3.5 or later: as a warning, and as the likely
- * cause if the start fails. Uses only classes that Spring Boot 3.0 has, too.
+ * Reports a Spring Boot version below 3.5: as a warning at startup, and as the likely
+ * cause if the startup fails. This class must use only classes that also exist in Spring
+ * Boot 3.0.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class SpringBootVersionCheck

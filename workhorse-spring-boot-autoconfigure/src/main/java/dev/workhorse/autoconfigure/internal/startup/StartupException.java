@@ -4,7 +4,8 @@ import dev.workhorse.WorkhorseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The application cannot start the way it is, and this is what to do about it.
+ * A configuration error that prevents the application from starting. It carries a
+ * description of the problem, and the action that fixes it.
  */
 public final class StartupException extends IllegalStateException {
 
@@ -19,8 +20,9 @@ public final class StartupException extends IllegalStateException {
 	}
 
 	/**
-	 * Explain what the core refuses. By convention its messages end with the next step,
-	 * after a semicolon.
+	 * Convert an exception of the core by splitting its message into description and
+	 * action. By convention, the core's messages end with the next step, after a
+	 * semicolon.
 	 */
 	public static StartupException of(WorkhorseException ex) {
 		String message = String.valueOf(ex.getMessage());

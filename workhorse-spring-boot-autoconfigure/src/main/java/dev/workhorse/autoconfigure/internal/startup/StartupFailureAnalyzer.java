@@ -8,7 +8,8 @@ import org.springframework.util.StringUtils;
 
 /**
  * Prints a {@link StartupException} as a description and an action instead of a stack
- * trace. Comes before the analyzers of Spring Boot, which would explain the cause.
+ * trace. This analyzer runs before those of Spring Boot, which would report the
+ * exception's cause instead.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class StartupFailureAnalyzer extends AbstractFailureAnalyzer<StartupException> {

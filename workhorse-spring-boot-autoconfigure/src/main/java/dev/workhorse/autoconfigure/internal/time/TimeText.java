@@ -17,10 +17,16 @@ import dev.workhorse.InvalidRequestException;
  */
 public final class TimeText {
 
-	/** Numbers of other lengths are dates, seconds or offsets. */
+	/**
+	 * Matches milliseconds since the epoch: zero, or a number with 12, 13 or 15 digits.
+	 * Numbers of other lengths are more likely dates, seconds or offsets.
+	 */
 	private static final Pattern EPOCH_MILLIS = Pattern.compile("\\+?0*(0|[1-9](\\d{11,12}|\\d{14}))");
 
-	/** Twelve digits that begin as yyyyMMdd, yyMMdd, ddMMyyyy or MMddyyyy. */
+	/**
+	 * Matches twelve digits that look like a date and time rather than epoch
+	 * milliseconds, because they begin as yyyyMMdd, yyMMdd, ddMMyyyy or MMddyyyy.
+	 */
 	private static final Pattern COMPACT_TIME = Pattern
 		.compile("(?=\\d{12}$)((19|2\\d|99)?\\d\\d(0[1-9]|1[0-2])(0[1-9]|[12]\\d|3[01])|([0-3]\\d){2}20)\\d+");
 
@@ -57,7 +63,8 @@ public final class TimeText {
 		if (iso.matches(".*T[\\d:.]+")) {
 			return LocalDateTime.parse(iso).atZone(zone).toInstant();
 		}
-		// Only Instant reads 24:00:00 and leap seconds, but it refuses shortened forms.
+		// Only Instant.parse accepts 24:00:00 and leap seconds, but it refuses shortened
+		// forms such as a time without seconds.
 		return (iso.matches(".*T(24|23:59:60).*")) ? Instant.parse(iso) : OffsetDateTime.parse(iso).toInstant();
 	}
 

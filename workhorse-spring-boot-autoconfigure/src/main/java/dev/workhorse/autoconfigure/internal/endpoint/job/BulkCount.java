@@ -16,7 +16,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param total the selected jobs
  * @param relatives the other jobs that change with them
  * @param applied the jobs that were changed
- * @param askedToStop those of them that a cancellation has only asked to stop
+ * @param askedToStop how many of the applied jobs were running, so that a cancellation
+ * could only ask them to stop
  * @param skipped the jobs that were left alone
  * @param ineligible the found jobs that the action does not apply to, if it was just
  * prepared

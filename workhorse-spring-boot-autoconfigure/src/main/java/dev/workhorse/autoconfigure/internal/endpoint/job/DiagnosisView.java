@@ -19,7 +19,8 @@ import dev.workhorse.operations.Jobs;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows a job with its {@link JobDiagnosis}. Log lines are masked like payloads.
+ * Builds the endpoint's response for a job and its {@link JobDiagnosis}. Log lines are
+ * masked like payloads.
  */
 final class DiagnosisView {
 
@@ -49,7 +50,8 @@ final class DiagnosisView {
 			.with("children", Children.of(diagnosis, jobs, values));
 	}
 
-	// One key for all lines, so that a function that masks those of failures masks all.
+	// All log lines are sanitized under the key "error.log", so a SanitizingFunction that
+	// masks the logs of failed attempts also masks all other job logs.
 	private static List<String> masked(List<String> lines, Values values) {
 		return lines.stream().map((line) -> String.valueOf(values.text("error.log", line))).toList();
 	}

@@ -1,5 +1,5 @@
 /**
- * Routes for jobs, their keys, search and bulk actions.
+ * The endpoint's routes for jobs, keys, searches and bulk actions.
  */
 @NullMarked
 package dev.workhorse.autoconfigure.internal.endpoint.job;

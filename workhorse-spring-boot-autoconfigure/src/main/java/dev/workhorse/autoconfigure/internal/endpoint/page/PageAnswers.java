@@ -21,23 +21,30 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
- * Answers the questions of the page that an operation of the endpoint cannot.
+ * Handles the requests of the operator page that cannot be actuator operations: key
+ * digests, the CSRF token and the access check.
  */
 public final class PageAnswers {
 
-	/** Where the page asks for the digest of a key. */
+	/** The path at which the operator page requests the digest of a key. */
 	public static final String DIGEST = "digest";
 
-	/** Where the page asks for the token that Spring Security wants with each action. */
+	/**
+	 * The path at which the operator page requests Spring Security's CSRF token, which
+	 * each action must send.
+	 */
 	public static final String CSRF = "csrf";
 
 	/**
-	 * Does nothing. The page posts to it to learn whether the security rules let the user
-	 * act.
+	 * A path that does nothing. The operator page posts to it to learn whether the
+	 * security rules allow the user to run actions.
 	 */
 	public static final String ACCESS = "access";
 
-	/** Carries the URL-encoded body of a digest request for users who may not post. */
+	/**
+	 * The header that carries the URL-encoded body of a digest request, for users who are
+	 * not allowed to send a {@code POST}.
+	 */
 	public static final String LOOKUP_HEADER = "Workhorse-Key-Lookup";
 
 	private static final ObjectMapper mapper = JsonMapper.builder().build();
@@ -52,9 +59,9 @@ public final class PageAnswers {
 	}
 
 	/**
-	 * Hash a key that somebody has typed in. It comes in the body of a {@code POST}, so
-	 * that it is in no address and no log. The endpoint has no such operation, since one
-	 * with a body would need write access.
+	 * Compute the digest of a key that a user has entered. The key arrives in the body of
+	 * a {@code POST}, so that it appears in no URL and no access log. This is not an
+	 * actuator operation, because an operation with a body would need write access.
 	 * @param store the job store, if the application declares any
 	 * @param body a JSON object with the {@code scope}, or the job type, and the
 	 * {@code key}

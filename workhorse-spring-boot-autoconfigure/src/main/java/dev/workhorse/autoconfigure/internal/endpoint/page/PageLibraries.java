@@ -17,7 +17,7 @@ import org.springframework.util.function.SingletonSupplier;
  */
 public final class PageLibraries {
 
-	/** The name under which the page loads the script. */
+	/** The file name under which the operator page loads the script. */
 	public static final String NAME = "libraries.js";
 
 	/** The media type of the script. */
@@ -36,7 +36,8 @@ public final class PageLibraries {
 	private static byte[] assemble() {
 		String preact = "META-INF/resources/webjars/preact/" + version("org.webjars.npm/preact");
 		String htm = "META-INF/resources/_static/htm/" + version("org.mvnpm/htm");
-		// the builds expect the global object as 'this', which a module does not have
+		// The UMD builds expect 'this' to be the global object, but it is undefined in a
+		// module, so wrap them in a function call.
 		return String
 			.join("\n", "(function () {", "/*! Preact", read(preact + "/LICENSE"), "*/",
 					read(preact + "/dist/preact.umd.js"), read(preact + "/hooks/dist/hooks.umd.js"), "/*! htm",
@@ -45,7 +46,8 @@ public final class PageLibraries {
 			.getBytes(StandardCharsets.UTF_8);
 	}
 
-	// The application's dependency management may have chosen another version.
+	// Read the version from the jar, because the application's dependency management may
+	// have chosen another one.
 	private static String version(String artifact) {
 		try {
 			return PropertiesLoaderUtils.loadProperties(resource("META-INF/maven/" + artifact + "/pom.properties"))

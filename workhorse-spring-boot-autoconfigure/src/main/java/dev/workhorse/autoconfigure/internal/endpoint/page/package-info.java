@@ -1,5 +1,5 @@
 /**
- * The content of the page, independent of the web stack.
+ * The content of the operator page, independent of the web stack.
  */
 @NullMarked
 package dev.workhorse.autoconfigure.internal.endpoint.page;

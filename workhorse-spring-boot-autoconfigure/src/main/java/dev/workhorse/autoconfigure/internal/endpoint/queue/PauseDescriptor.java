@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  * A {@link QueuePause} as the endpoint shows it.
  *
  * @param queue the queue
- * @param source what holds it
+ * @param source what paused it: an operator, a handler or the circuit breaker
  * @param pausedAt when it was paused
  * @param by who paused it
- * @param reason why
+ * @param reason why it was paused
  * @param until when the pause ends, if it does
  * @param nextProbeAt when the breaker probes next, if it does
  * @param lastError the last error in the queue, if it was read

@@ -21,8 +21,9 @@ final class QueueNames {
 	}
 
 	/**
-	 * Read the queue of an action. Refuse an unknown name that differs from a known one
-	 * only in case, and warn about any other.
+	 * Read the queue name from the path of an action. Refuse an unknown name that differs
+	 * from a known one only in upper and lower case, and add a warning to the response
+	 * for any other unknown name.
 	 */
 	String of(RouteRequest request) {
 		String queue = request.name();

@@ -12,8 +12,8 @@ import dev.workhorse.operations.Jobs;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes why the jobs of a response wait, for their member {@code holds}. Event
- * filters and concurrency keys are masked like payloads.
+ * Describes why the jobs in a response are blocked from running, for the JSON member
+ * {@code holds}. Event filters and concurrency keys are masked like payloads.
  */
 public final class BlockedReasons {
 
@@ -27,7 +27,7 @@ public final class BlockedReasons {
 	}
 
 	/**
-	 * Read the holds of up to 1,000 jobs.
+	 * Read the reasons why up to 1,000 jobs are blocked.
 	 */
 	public static BlockedReasons find(Jobs jobs, Collection<UUID> jobIds, Values values) {
 		return new BlockedReasons(jobs.holds(jobIds), values);
@@ -49,7 +49,7 @@ public final class BlockedReasons {
 	/**
 	 * A {@link JobHold} as JSON.
 	 *
-	 * @param kind what holds the job
+	 * @param kind what blocks the job
 	 * @param queue the queue of the job
 	 * @param name the event, signal, step or schedule, or the type of a prerequisite
 	 * @param filter the values that an awaited event must have

@@ -9,8 +9,8 @@ import dev.workhorse.operations.SearchHit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Previews the payloads and error messages that the caller may see, so that rows can be
- * told apart.
+ * Builds short previews of the payloads and error messages that the caller may see, so
+ * that the jobs in a list can be told apart.
  */
 public final class Previews {
 
@@ -40,7 +40,8 @@ public final class Previews {
 		return (message != null) ? shorten(message.toString(), MESSAGE_LENGTH) : null;
 	}
 
-	// Takes the first few values, and the one that matched.
+	// Adds the first few values of the payload, and the value that matched the search
+	// text.
 	private static void addToPreview(Map<String, String> preview, String path, @Nullable Object value,
 			@Nullable String matched) {
 		if (value instanceof Map<?, ?> map) {

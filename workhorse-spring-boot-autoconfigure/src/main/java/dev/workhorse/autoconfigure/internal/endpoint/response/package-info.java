@@ -1,5 +1,5 @@
 /**
- * Builds the responses that several subjects share.
+ * Builds the parts of responses that several groups of routes share.
  */
 @NullMarked
 package dev.workhorse.autoconfigure.internal.endpoint.response;

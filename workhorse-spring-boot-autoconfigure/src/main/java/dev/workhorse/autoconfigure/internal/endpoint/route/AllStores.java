@@ -22,9 +22,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 
 /**
- * Asks every declared job store, and names those that could not answer. The question runs
- * on the caller's thread, because masking and {@code JobStores.callIn} may depend on its
- * user. A quick read on other threads first finds the stores that hang.
+ * Runs a request in every declared job store, and reports the stores that could not
+ * answer. The request runs on the caller's thread, because masking and
+ * {@code JobStores.callIn} may depend on the thread's signed-in user. To keep that thread
+ * from blocking, a quick probe on other threads first finds the stores that hang.
  */
 final class AllStores {
 
@@ -43,7 +44,7 @@ final class AllStores {
 	}
 
 	/**
-	 * Ask the stores one after the other.
+	 * Run a query in each store, one after the other.
 	 * @param question returns {@code null} if the current store has nothing
 	 * @throws InvalidRequestException if every store that was asked refuses the request
 	 */
@@ -65,7 +66,8 @@ final class AllStores {
 				answers.searched().add(name);
 			}
 			catch (InvalidRequestException ex) {
-				// may concern this store alone, such as a node of an old release
+				// The refusal may concern only this store, for example if a node of an
+				// old release still uses it, so continue with the others.
 				refusal = ex;
 				answers.missed(name, Router.describe(ex));
 			}
@@ -76,7 +78,8 @@ final class AllStores {
 				answers.missed(name, String.valueOf(ex.getMessage()));
 			}
 			catch (RuntimeException ex) {
-				// its message could quote values that the caller may not see
+				// Only log the exception: its message could quote values that the caller
+				// may not see.
 				logger.warn("Could not search job store '{}'", name, ex);
 				answers.missed(name, "It failed with %s; see the log".formatted(ex.getClass().getSimpleName()));
 			}
@@ -106,7 +109,7 @@ final class AllStores {
 	 * A store that was not searched.
 	 *
 	 * @param store its name
-	 * @param problem why not
+	 * @param problem why it was not searched
 	 */
 	record Unavailable(String store, String problem) {
 	}

@@ -13,7 +13,7 @@ import org.springframework.boot.actuate.endpoint.OperationType;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 
 /**
- * A request to the endpoint before it has been read.
+ * A raw request to the endpoint, before its parameters are parsed and validated.
  *
  * @param channel how it arrived
  * @param security the caller
@@ -32,7 +32,8 @@ public record Call(Channel channel, SecurityContext security, OperationType type
 			Map<String, ? extends @Nullable Object> input) {
 		Map<String, @Nullable Object> arguments = new TreeMap<>(input);
 		if (channel != Channel.HTTP) {
-			// These callers must pass every argument, so null means that it was left out.
+			// JMX and Java callers must pass every argument, so null means that the
+			// argument was left out.
 			arguments.values().removeIf(Objects::isNull);
 		}
 		List<String> path = new ArrayList<>();
@@ -68,7 +69,7 @@ public record Call(Channel channel, SecurityContext security, OperationType type
 	}
 
 	/**
-	 * How a call arrives.
+	 * The way in which a call reaches the endpoint.
 	 */
 	public enum Channel {
 

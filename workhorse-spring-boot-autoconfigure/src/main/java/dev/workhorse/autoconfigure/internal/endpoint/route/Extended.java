@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
- * Adds JSON members to a released descriptor, whose record components cannot change. Over
- * HTTP, they appear next to the members of the descriptor. Java and JMX callers get the
- * descriptor alone, because Java callers cast the result.
+ * Adds JSON members to a public descriptor record, which cannot gain components without
+ * breaking existing programs. Over HTTP, they appear next to the members of the
+ * descriptor. Java and JMX callers get the descriptor alone, because Java callers cast
+ * the result.
  */
 public final class Extended implements OperationResponseBody {
 

@@ -18,7 +18,7 @@ import org.springframework.core.convert.ConversionException;
  * @param name its name
  * @param parser converts its text, and throws if it cannot
  * @param shape the JSON values that a body may give it
- * @param isFilter whether an action reaches further without it
+ * @param isFilter whether it narrows an action, so that leaving it out affects more jobs
  * @param mayBeEmpty whether blank text means that it was left out
  * @param <T> the type of its value
  */
@@ -50,7 +50,8 @@ public record Parameter<T>(String name, Function<String, T> parser, Shape shape,
 	}
 
 	/**
-	 * Convert text as Spring Boot converts properties.
+	 * Convert the text of a parameter to a type, in the same way as Spring Boot converts
+	 * properties.
 	 */
 	public static <T> T convert(String name, String text, Class<T> type) {
 		try {
@@ -62,9 +63,10 @@ public record Parameter<T>(String name, Function<String, T> parser, Shape shape,
 	}
 
 	/**
-	 * Mark the parameter as one that narrows an action. An action refuses it if it is
-	 * empty, which usually comes from a variable that was not set. It refuses
-	 * {@code null} only if neither its path nor another filter narrows it.
+	 * Declare the parameter as a filter, which narrows what an action affects. An action
+	 * refuses an empty filter, which usually comes from a script variable that was not
+	 * set. It refuses a {@code null} filter only if neither the path nor another filter
+	 * narrows the action.
 	 */
 	public Parameter<T> asFilter() {
 		return new Parameter<>(this.name, this.parser, this.shape, true, this.mayBeEmpty);
@@ -79,17 +81,22 @@ public record Parameter<T>(String name, Function<String, T> parser, Shape shape,
 	}
 
 	/**
-	 * The JSON values that a body may give a parameter.
+	 * The kinds of JSON value that a parameter accepts in a request body.
 	 */
 	public enum Shape {
 
 		/** Text, a number or a boolean. */
 		SINGLE,
 
-		/** Also a list, which the parser gets separated by commas. */
+		/**
+		 * A single value, or an array, whose elements the parser receives separated by
+		 * commas.
+		 */
 		LIST,
 
-		/** Also a list or an object, which the parser gets as JSON text. */
+		/**
+		 * A single value, or an array or object, which the parser receives as JSON text.
+		 */
 		JSON
 
 	}

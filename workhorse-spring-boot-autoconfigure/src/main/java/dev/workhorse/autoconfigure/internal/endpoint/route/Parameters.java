@@ -3,11 +3,11 @@ package dev.workhorse.autoconfigure.internal.endpoint.route;
 import java.time.Instant;
 
 /**
- * The parameters that routes of several subjects read.
+ * The request parameters that several groups of routes share.
  */
 public final class Parameters {
 
-	/** Selects the action among the routes of a path. */
+	/** The parameter that selects the action, if several routes share a path. */
 	public static final Parameter<String> ACTION = Parameter.text("action");
 
 	/** The actor, if the request has no principal. */
@@ -16,7 +16,7 @@ public final class Parameters {
 	/** The reason for an action. */
 	public static final Parameter<String> REASON = Parameter.text("reason").allowingEmpty();
 
-	/** Makes a retry or a redrive safe to repeat. */
+	/** The id that makes a retry or a redrive safe to repeat. */
 	public static final Parameter<String> REQUEST_ID = Parameter.text("requestId");
 
 	/** The {@code next} cursor of the previous page. */

@@ -10,27 +10,29 @@ import org.springframework.boot.actuate.endpoint.OperationType;
 import org.springframework.util.StringUtils;
 
 /**
- * A row of the {@link RouteTable}: a read or an action, and the parameters that it takes.
- * {@link RequestReader} refuses or reports all others.
+ * An entry of the {@link RouteTable}: a read or an action, and the parameters that it
+ * takes. {@link RequestReader} refuses or warns about all other parameters.
  *
  * @param type whether it reads ({@code GET}) or writes ({@code POST})
  * @param path its path below the endpoint, where <code>{id}</code> stands for a UUID and
  * <code>{name}</code> for any text
- * @param action the value of {@code action} that selects it, if its path has several
+ * @param action the value of {@code action} that selects it, if several routes share its
+ * path
  * @param parameters the parameters that the handler can read
  * @param ignored the parameters that it accepts but does not use
  * @param isLenient whether it accepts any unknown parameter
  * @param isHttpOnly whether it is hidden from JMX and Java callers
  * @param handler answers a request
- * @param inEachStore answers for one job store if a request names all, or {@code null} if
- * it must name one
+ * @param inEachStore answers for each job store if the request has {@code store=*}, or
+ * {@code null} if the route does not support that
  */
 public record Route(OperationType type, String path, @Nullable String action, List<Parameter<?>> parameters,
 		List<Parameter<?>> ignored, boolean isLenient, boolean isHttpOnly, Handler handler,
 		@Nullable StoreQuestion inEachStore) {
 
 	/**
-	 * Declare a read. Lists without pages accept the paging parameters, too.
+	 * Declare a {@code GET} route. It accepts {@code after} and {@code size} even if it
+	 * does not page its results.
 	 */
 	public static Builder get(String path) {
 		return new Builder(OperationType.READ, path, null).ignoring(Parameters.AFTER, Parameters.SIZE);
@@ -88,21 +90,22 @@ public record Route(OperationType type, String path, @Nullable String action, Li
 	}
 
 	/**
-	 * Answers a request to all job stores for the current one. It changes no job and
-	 * shows no payload, because the application's access rules see no store's name.
+	 * Answers a request with {@code store=*} for one job store at a time. An
+	 * implementation must not change jobs or show payloads, because the request names no
+	 * store that the application's access rules could check.
 	 */
 	public interface StoreQuestion {
 
 		/**
-		 * Ask the current store.
-		 * @return what it has, or {@code null} for nothing
+		 * Answer the request for the current store.
+		 * @return the store's answer, or {@code null} if the store has no match
 		 */
 		@Nullable Extended ask(RouteRequest request);
 
 	}
 
 	/**
-	 * Collects the declaration of a route.
+	 * Builds a {@link Route}.
 	 */
 	public static final class Builder {
 
@@ -143,8 +146,9 @@ public record Route(OperationType type, String path, @Nullable String action, Li
 		}
 
 		/**
-		 * Accept unknown parameters, as a release did on this route. This is safe only if
-		 * the path names a single target.
+		 * Accept unknown parameters instead of refusing them, because an earlier release
+		 * accepted them on this route. This is safe only if the path names a single
+		 * target.
 		 */
 		public Builder lenient() {
 			this.lenient = true;
@@ -152,8 +156,8 @@ public record Route(OperationType type, String path, @Nullable String action, Li
 		}
 
 		/**
-		 * Hide the route from JMX and Java, whose operations cannot gain arguments or
-		 * result types.
+		 * Hide the route from JMX and Java callers, because their operations cannot gain
+		 * arguments or result types without breaking existing clients.
 		 */
 		public Builder httpOnly() {
 			this.httpOnly = true;
@@ -161,7 +165,8 @@ public record Route(OperationType type, String path, @Nullable String action, Li
 		}
 
 		/**
-		 * Accept {@code store=*}.
+		 * Let the route accept {@code store=*}, which runs the given query in every job
+		 * store.
 		 */
 		public Builder inEachStore(StoreQuestion question) {
 			this.inEachStore = question;

@@ -95,8 +95,8 @@ public final class RouteRequest {
 	}
 
 	/**
-	 * The actor: the name of the principal, or else the parameter {@code by}. A token
-	 * without a subject has no name.
+	 * The actor to record: the name of the principal, or else the parameter {@code by}. A
+	 * principal can lack a name, as with an access token without a subject.
 	 */
 	public String by() {
 		Principal principal = this.call.security().getPrincipal();
@@ -109,7 +109,7 @@ public final class RouteRequest {
 	}
 
 	/**
-	 * Masks the values that the caller may not see.
+	 * Return the helper that masks the values which the caller may not see.
 	 */
 	public Values values() {
 		return this.values;

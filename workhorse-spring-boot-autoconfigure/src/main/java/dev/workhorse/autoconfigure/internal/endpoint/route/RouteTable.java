@@ -21,7 +21,10 @@ public record RouteTable(List<Route> routes) {
 	/** The id of the endpoint. */
 	public static final EndpointId ENDPOINT = EndpointId.of("workhorse");
 
-	/** The names that the actuator gives to the segments of a path. */
+	/**
+	 * The names of the endpoint's {@code @Selector} parameters, one for each segment of a
+	 * path.
+	 */
 	public static final List<String> SELECTORS = List.of("collection", "name", "part");
 
 	public RouteTable {
@@ -49,7 +52,8 @@ public record RouteTable(List<Route> routes) {
 	}
 
 	/**
-	 * Find the JSON values that a body may give a member.
+	 * Find which kinds of JSON value a member of the request body accepts at the given
+	 * path.
 	 */
 	public Parameter.Shape shape(List<String> path, String member) {
 		return at(OperationType.WRITE, path).flatMap((route) -> route.parameters().stream())

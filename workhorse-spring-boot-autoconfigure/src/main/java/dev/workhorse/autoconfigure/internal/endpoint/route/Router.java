@@ -16,13 +16,16 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 
 /**
- * Answers every call to the endpoint from the {@link RouteTable}.
+ * Dispatches every call of the endpoint to the matching route of the {@link RouteTable}.
  */
 public final class Router {
 
 	private static final Logger logger = LoggerFactory.getLogger(Router.class);
 
-	/** The parameters that the Java API knows under another name. */
+	/**
+	 * Maps argument names of the Java API to the names of the endpoint's parameters, for
+	 * error messages.
+	 */
 	private static final Map<String, String> PARAMETER_NAMES = Map.of("most", "size", "text", "q", "acceptedFrom",
 			"from", "acceptedUntil", "until", "failedFrom", "from", "failedUntil", "until");
 
@@ -71,10 +74,12 @@ public final class Router {
 		if (route == null || question == null) {
 			throw StoreSelection.unknownStore();
 		}
-		// refuses bad input even if no store answers
+		// Validate the request up front, so that bad input is refused even if no store
+		// answers.
 		RouteRequest request = read(route, call);
 		Extended answers = new Extended(this.allStores.ask(() -> question.ask(read(route, call))));
-		// a search that finds nothing must still say how far it looked
+		// Say whether payloads were searched even if no store found anything, so that the
+		// caller can interpret the empty result.
 		boolean searches = route.parameters().stream().anyMatch(Parameter::isFilter);
 		return answers.with("payloadsSearched", (searches) ? request.values().areShown() : null);
 	}

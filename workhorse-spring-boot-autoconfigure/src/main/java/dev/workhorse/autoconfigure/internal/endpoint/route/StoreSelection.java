@@ -19,7 +19,7 @@ final class StoreSelection {
 
 	private static final String PARAMETER = "store";
 
-	/** No store can have this name. */
+	/** The parameter value that selects all stores. No store can have this name. */
 	private static final String ALL = "*";
 
 	private static final List<String> STORES = List.of("stores");

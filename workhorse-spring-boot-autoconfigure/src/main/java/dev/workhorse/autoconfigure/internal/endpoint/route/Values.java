@@ -18,10 +18,10 @@ import org.springframework.boot.actuate.endpoint.Sanitizer;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 
 /**
- * What applications put into jobs: payloads, results and the messages of exceptions. It
- * is shown only to those who may see it, and each value of it only as the application's
- * {@link SanitizingFunction}s leave it, which are given its path as the key, such as
- * {@code payload.card.number}.
+ * Masks the application data in jobs: payloads, results and exception messages. The data
+ * is shown only to callers who may see it. Even then, each value first passes through the
+ * application's {@link SanitizingFunction}s, which get the value's path as the key, such
+ * as {@code payload.card.number}.
  */
 public final class Values {
 
@@ -35,7 +35,10 @@ public final class Values {
 		.enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
 		.build();
 
-	/** Jackson 3 writes 500 levels, including those of the response around the value. */
+	/**
+	 * The maximum nesting depth of a shown value. Jackson 3 writes at most 500 levels,
+	 * including those of the response around the value.
+	 */
 	private static final int MAX_DEPTH = 490;
 
 	private final Sanitizer sanitizer;
@@ -60,8 +63,8 @@ public final class Values {
 	}
 
 	/**
-	 * Show an event filter, whose pointer {@code /card/number} is sanitized as
-	 * {@code payload.card.number}.
+	 * Mask an event filter. A pointer such as {@code /card/number} is sanitized under the
+	 * key {@code payload.card.number}.
 	 */
 	public @Nullable Object filter(@Nullable String json) {
 		Object filter = json("filter", json);

@@ -14,13 +14,17 @@ import dev.workhorse.operations.JobHistory;
 import dev.workhorse.operations.Jobs;
 
 /**
- * Reports the figures of a period, over time and by job type.
+ * The endpoint's route that reports job counts and durations for a period, over time and
+ * by job type.
  */
 public final class HistoryRoutes {
 
 	private static final Parameter<Duration> LAST = Parameter.duration("last").asFilter();
 
-	/** A report ends with the current step at the latest. */
+	/**
+	 * Used if a request has no {@code until}. A far future time works, because a report
+	 * never extends beyond the current minute or hour.
+	 */
 	private static final Instant OPEN_END = Instant.parse("9999-12-31T00:00:00Z");
 
 	private final Jobs jobs;

@@ -8,7 +8,8 @@ import java.util.concurrent.atomic.LongAdder;
 import dev.workhorse.observation.WorkhorseListener;
 
 /**
- * What this node decided and ran since it started, for the endpoint.
+ * Counts the outcomes of the requests and attempts on this node since it started, for the
+ * endpoint's overview.
  */
 public final class OutcomeCounts implements WorkhorseListener {
 

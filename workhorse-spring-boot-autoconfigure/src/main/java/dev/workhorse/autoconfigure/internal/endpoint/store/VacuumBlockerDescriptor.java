@@ -7,9 +7,9 @@ import dev.workhorse.operations.VacuumBlocker;
 /**
  * The JSON form of a {@link VacuumBlocker}.
  *
- * @param kind what holds vacuum back
- * @param description what identifies it
- * @param since since when it holds vacuum back
+ * @param kind the kind of blocker, such as a session
+ * @param description a text that identifies the blocker
+ * @param since when it began to block vacuum
  */
 record VacuumBlockerDescriptor(String kind, String description, Instant since) {
 

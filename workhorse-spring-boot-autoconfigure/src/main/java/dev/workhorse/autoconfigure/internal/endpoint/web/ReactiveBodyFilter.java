@@ -28,7 +28,8 @@ import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
 
 /**
- * Applies {@link RequestBodies} to the endpoint and the page in a WebFlux application.
+ * Validates request bodies for the endpoint and the operator page in a WebFlux
+ * application, using {@link RequestBodies}.
  */
 final class ReactiveBodyFilter implements WebFilter {
 
@@ -69,8 +70,8 @@ final class ReactiveBodyFilter implements WebFilter {
 		if (reason == null || !ex.getStatusCode().isSameCodeAs(HttpStatus.BAD_REQUEST)) {
 			return Mono.error(ex);
 		}
-		// the thread of a failed operation may be interrupted, which would abort the
-		// write
+		// Write on another thread: the thread of a failed operation may be interrupted,
+		// which would abort the write.
 		return refuse(exchange, Refusal.badRequest(reason)).subscribeOn(Schedulers.parallel());
 	}
 

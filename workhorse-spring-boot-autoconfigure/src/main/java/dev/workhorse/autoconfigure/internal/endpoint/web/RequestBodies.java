@@ -34,9 +34,10 @@ import org.springframework.util.StringUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Reads a body before the actuator does. The actuator reads it without a limit, takes
- * only text, and merges path, body and query so that one value of a name wins: that of
- * the query, or since Spring Boot 4.2 that of the body.
+ * Validates and normalizes a request body before the actuator reads it. The actuator
+ * would read the body without a size limit, and accepts only text values. It also merges
+ * path, body and query, so that one of two conflicting values silently wins: the query's,
+ * or since Spring Boot 4.2 the body's.
  */
 final class RequestBodies {
 
@@ -45,7 +46,10 @@ final class RequestBodies {
 	static final Refusal TOO_LARGE = new Refusal(413, "Content Too Large",
 			"The request body must be at most " + MAX_BYTES + " bytes");
 
-	/** Carries the URL-encoded {@code q}, which may be a key, past access logs. */
+	/**
+	 * The header that carries the URL-encoded search text {@code q}. The text may be a
+	 * key, so the header keeps it out of access logs.
+	 */
 	static final String SEARCH_HEADER = "Workhorse-Search";
 
 	private static final ObjectMapper mapper = JsonMapper.builder()
@@ -69,7 +73,7 @@ final class RequestBodies {
 			return URLDecoder.decode(header, StandardCharsets.UTF_8);
 		}
 		catch (IllegalArgumentException ex) {
-			// a percent sign that was meant literally
+			// The header is not URL-encoded, so take its percent signs literally.
 			return header;
 		}
 	}
@@ -79,7 +83,7 @@ final class RequestBodies {
 	}
 
 	/**
-	 * Read a body that is within the limit.
+	 * Validate and normalize a body whose size has already been checked.
 	 * @param path the decoded path
 	 * @param query the query parameters, with the search header as {@code q}
 	 * @return the body for the actuator, whose members are all text or {@code null}
@@ -108,7 +112,8 @@ final class RequestBodies {
 			}
 			requireSameInQuery(selector, segments.get(i), query);
 		}
-		// a null member must not hide a filter of the query
+		// Drop members that the query also has, so that a null in the body cannot
+		// override a filter in the query.
 		members.remove(query.keySet());
 		return (body.length > 0) ? write(members).getBytes(charset) : body;
 	}
@@ -126,7 +131,7 @@ final class RequestBodies {
 	private static JsonNode parse(byte[] body, Charset charset) {
 		try {
 			String text = charset.newDecoder().decode(ByteBuffer.wrap(body)).toString();
-			// some clients send a byte order mark
+			// Strip the byte order mark that some clients send.
 			JsonNode json = mapper.readTree(text.replaceFirst("^\\uFEFF", ""));
 			if (!json.isObject() && !json.isMissingNode() && !json.isNull()) {
 				throw Refusal.of("body", "must be a JSON object");

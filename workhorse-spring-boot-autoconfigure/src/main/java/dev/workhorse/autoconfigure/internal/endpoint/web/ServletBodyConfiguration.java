@@ -16,7 +16,8 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 /**
- * Bounds the request bodies of the endpoint under Spring MVC and Jersey.
+ * Registers the filter that limits and validates the endpoint's request bodies under
+ * Spring MVC and Jersey.
  */
 @ManagementContextConfiguration(proxyBeanMethods = false)
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
@@ -34,7 +35,9 @@ final class ServletBodyConfiguration {
 				|| !(context.getBean(JERSEY_FILTER) instanceof FilterRegistrationBean<?> jersey)) {
 			return new FilterRegistrationBean<>(new ServletBodyFilter(bodies, ""));
 		}
-		// as a filter, Jersey has no servlet path and skips the filters after it
+		// Jersey runs as a servlet filter here. It skips all later filters, so ours must
+		// come first. Its URL prefix is not split off as a servlet path, so ours must
+		// strip the prefix.
 		String prefix = jersey.getUrlPatterns().stream().findFirst().orElse("/*").replace("/*", "");
 		FilterRegistrationBean<ServletBodyFilter> registration = new FilterRegistrationBean<>(
 				new ServletBodyFilter(bodies, prefix));

@@ -1,5 +1,5 @@
 /**
- * Connects the endpoint and the page to Spring MVC, Jersey and WebFlux.
+ * Connects the endpoint and the operator page to Spring MVC, Jersey and WebFlux.
  */
 @NullMarked
 package dev.workhorse.autoconfigure.internal.endpoint.web;

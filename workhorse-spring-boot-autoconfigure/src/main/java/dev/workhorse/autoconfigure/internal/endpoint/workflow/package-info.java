@@ -1,5 +1,5 @@
 /**
- * Routes for links, signals and recurring jobs.
+ * The endpoint's routes for workflows, links between jobs, signals and recurring jobs.
  */
 @NullMarked
 package dev.workhorse.autoconfigure.internal.endpoint.workflow;
