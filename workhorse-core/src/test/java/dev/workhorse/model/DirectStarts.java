@@ -58,7 +58,7 @@ final class DirectStarts {
 		public void run(World world) {
 			Node node = world.nodes.get(this.node);
 			String queue = this.request.options().queue();
-			boolean mayBorrow = qualifies(world) && node.worker.isAtRest(queue);
+			boolean mayBorrow = qualifies(world) && node.worker.isFullyClosed(queue);
 			boolean keyIsFree = world.keys.isUnused(this.request);
 			List<Job> due = world.jobs((job) -> job.state == Job.State.PENDING && job.options.queue().equals(queue)
 					&& (job.dueAt <= world.now || job.mayRunEarly || job.wait != null));

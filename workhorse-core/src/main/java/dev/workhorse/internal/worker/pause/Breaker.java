@@ -43,11 +43,9 @@ public final class Breaker {
 	private volatile Runnable revocation = () -> {
 	};
 
-	private volatile boolean open;
+	private final AtomicReference<State> state = new AtomicReference<>(State.CLOSED);
 
 	private volatile boolean probeDue;
-
-	private volatile boolean recovering;
 
 	private volatile @Nullable LeftProbe left;
 
@@ -93,7 +91,7 @@ public final class Breaker {
 		if (this.failures.get() > 0 && showsRecovery(call, this.failed.keySet())) {
 			forgetFailures();
 		}
-		if (this.recovering) {
+		if (this.state.get() == State.RECOVERING) {
 			this.successesSinceClosing.incrementAndGet();
 		}
 	}
@@ -103,7 +101,7 @@ public final class Breaker {
 	 * This never waits for the database: {@link QueuePauses#storeOpening} follows.
 	 */
 	public void onFailure(Phase call, UUID jobId, String errorType, Duration sinceClaim) {
-		if (this.threshold == 0 || this.open || sinceClaim.compareTo(sinceClosing()) > 0) {
+		if (this.threshold == 0 || isOpen() || sinceClaim.compareTo(sinceClosing()) > 0) {
 			return;
 		}
 		this.failed.put(call, jobId);
@@ -136,25 +134,27 @@ public final class Breaker {
 	 * Take over the stored state.
 	 */
 	void update(boolean open, boolean probeDue) {
-		if (this.open && !open) {
+		if (open) {
+			this.state.set(State.OPEN);
+		}
+		else if (isOpen()) {
 			this.closedAt = NodeClock.nanos();
 			forgetFailures();
 			this.successesSinceClosing.set(0);
-			this.recovering = true;
+			this.state.set(State.RECOVERING);
 		}
-		this.open = open;
 		this.probeDue = probeDue;
 	}
 
 	public boolean isOpen() {
-		return this.open;
+		return this.state.get() == State.OPEN;
 	}
 
 	/**
 	 * Whether it is neither open, about to open, nor recovering.
 	 */
-	public boolean isAtRest() {
-		return !this.open && this.opening.get() == null && !this.recovering;
+	public boolean isFullyClosed() {
+		return this.opening.get() == null && this.state.get() == State.CLOSED;
 	}
 
 	public boolean isProbeDue() {
@@ -197,18 +197,35 @@ public final class Breaker {
 	 * How many of the queue's slots this node may use.
 	 */
 	public int slots(int concurrency) {
-		if (!this.recovering || this.open) {
+		if (this.state.get() != State.RECOVERING) {
 			return concurrency;
 		}
 		long slots = 1 + this.successesSinceClosing.get() + sinceClosing().dividedBy(STEP);
 		if (slots >= concurrency) {
-			this.recovering = false;
+			// A poll may have opened the breaker again meanwhile.
+			this.state.compareAndSet(State.RECOVERING, State.CLOSED);
 		}
 		return (int) Math.min(slots, concurrency);
 	}
 
 	private Duration sinceClosing() {
 		return Duration.ofNanos(NodeClock.nanos() - this.closedAt);
+	}
+
+	private enum State {
+
+		/** Jobs run at full concurrency. Enough failures in a row open the breaker. */
+		CLOSED,
+
+		/** The queue is paused on all nodes. Only probes run, until one succeeds. */
+		OPEN,
+
+		/**
+		 * The pause is over, and concurrency grows step by step until it is full. Enough
+		 * failures in a row open the breaker again.
+		 */
+		RECOVERING
+
 	}
 
 	private record LeftProbe(Instant planned, Instant since) {

@@ -1,0 +1,158 @@
+package dev.workhorse.internal.loop;
+
+import java.util.Objects;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the rounds of a {@link Loop} on the threads of a {@link LoopHost}, one round at a
+ * time. Each round schedules the next one. The loop's monitor guards all fields, and the
+ * loop holds it when it calls any method but {@link #awaitEnd}.
+ */
+final class HostedRounds {
+
+	private final Loop loop;
+
+	/** Null if the loop has its own thread. */
+	private @Nullable LoopHost host;
+
+	/** The next or current round; {@code null} before the start and after the stop. */
+	private @Nullable Future<?> scheduled;
+
+	/** The host's thread that runs the current round; {@code null} between rounds. */
+	private @Nullable Thread borrowed;
+
+	/** When the current round was due. For a retry, when the first failed round was. */
+	private long roundDue;
+
+	HostedRounds(Loop loop) {
+		this.loop = loop;
+	}
+
+	void use(LoopHost host) {
+		this.host = host;
+	}
+
+	boolean hasHost() {
+		return this.host != null;
+	}
+
+	boolean isInRound() {
+		return this.borrowed != null;
+	}
+
+	long roundDue() {
+		return this.roundDue;
+	}
+
+	String describe(String loopName) {
+		return (this.host != null) ? this.host.describe(loopName) : loopName;
+	}
+
+	void schedule() {
+		schedule(Objects.requireNonNull(this.host));
+	}
+
+	/**
+	 * Move the next round after a wake-up. A round that is under way does so when it
+	 * ends.
+	 */
+	void rescheduleIfWaiting() {
+		if (this.host != null && this.scheduled != null && this.borrowed == null) {
+			schedule(this.host);
+		}
+	}
+
+	private void schedule(LoopHost host) {
+		// Cancel the earlier round last, so that it still runs if scheduling throws.
+		Future<?> earlier = this.scheduled;
+		this.scheduled = host.schedule(() -> run(host), this.loop.nextRoundDue() - System.nanoTime());
+		if (earlier != null) {
+			earlier.cancel(false);
+		}
+	}
+
+	private void run(LoopHost host) {
+		if (!borrowThread()) {
+			return;
+		}
+		boolean continues = this.loop.isRunning();
+		try {
+			if (continues) {
+				this.loop.runRound();
+			}
+			else {
+				this.loop.runLastWork();
+			}
+		}
+		finally {
+			while (!returnThread(host, continues)) {
+				LockSupport.parkNanos(LoopHealth.LONGEST_BACK_OFF);
+			}
+		}
+	}
+
+	private boolean borrowThread() {
+		synchronized (this.loop) {
+			// The host may start a round that was cancelled a moment too late.
+			if (this.borrowed != null || this.scheduled == null) {
+				return false;
+			}
+			this.borrowed = Thread.currentThread();
+			if (!this.loop.isFailing()) {
+				this.roundDue = this.loop.nextRoundDue();
+			}
+			this.loop.clearWakeUps();
+			return true;
+		}
+	}
+
+	/**
+	 * End a round.
+	 * @return whether there was enough memory to schedule the next one
+	 */
+	private boolean returnThread(LoopHost host, boolean continues) {
+		synchronized (this.loop) {
+			if (continues) {
+				try {
+					schedule(host);
+				}
+				catch (VirtualMachineError ex) {
+					return false;
+				}
+			}
+			else {
+				this.scheduled = null;
+				this.loop.notifyAll();
+			}
+			this.borrowed = null;
+			return true;
+		}
+	}
+
+	/**
+	 * Wait for the last round of a stopped loop, and interrupt it at the deadline.
+	 */
+	void awaitEnd(Deadline deadline) {
+		synchronized (this.loop) {
+			try {
+				while (this.scheduled != null && !deadline.hasPassed()) {
+					TimeUnit.NANOSECONDS.timedWait(this.loop, deadline.nextWaitNanos());
+				}
+			}
+			catch (InterruptedException ex) {
+				Thread.currentThread().interrupt();
+			}
+			if (this.scheduled != null) {
+				this.loop.abandonLastWork();
+			}
+			if (this.borrowed != null) {
+				this.borrowed.interrupt();
+			}
+		}
+	}
+
+}

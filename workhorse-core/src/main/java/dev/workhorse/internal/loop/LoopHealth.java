@@ -1,0 +1,104 @@
+package dev.workhorse.internal.loop;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+import dev.workhorse.internal.sql.DatabaseFailure;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks whether the rounds of a {@link Loop} fail, hang or are late, and how long to
+ * wait before a retry. Recording a round allocates no memory.
+ */
+final class LoopHealth {
+
+	private static final long FIRST_BACK_OFF = Duration.ofMillis(100).toNanos();
+
+	static final long LONGEST_BACK_OFF = Duration.ofMillis(500).toNanos();
+
+	/** Shorter failures are not reported, so that one lost connection raises no alarm. */
+	private static final long PERSISTENT = Duration.ofSeconds(3).toNanos();
+
+	/** The nanoseconds to wait before a retry; zero if the last round succeeded. */
+	private volatile long backOff;
+
+	private long failingSince;
+
+	private volatile @Nullable Throwable persistentFailure;
+
+	private boolean failureLogged;
+
+	private volatile long maxRound = Loop.NEVER;
+
+	/** When the current round began, by the {@link NodeClock}. */
+	private volatile long roundBegan;
+
+	private volatile boolean inRound;
+
+	void expectRoundsWithin(Duration time) {
+		this.maxRound = time.toNanos();
+	}
+
+	/**
+	 * Forget all failures.
+	 */
+	void reset() {
+		this.persistentFailure = null;
+		this.failureLogged = false;
+		this.backOff = 0;
+	}
+
+	void beginRound() {
+		this.roundBegan = NodeClock.nanos();
+		this.inRound = true;
+	}
+
+	void endRound() {
+		this.inRound = false;
+	}
+
+	/**
+	 * Record a failed round.
+	 * @return how many nanoseconds to wait before the retry
+	 */
+	long onFailure(Throwable failure) {
+		if (!isFailing()) {
+			this.failingSince = NodeClock.nanos();
+		}
+		else if (NodeClock.nanos() - this.failingSince >= PERSISTENT) {
+			this.persistentFailure = failure;
+		}
+		this.backOff = (isFailing()) ? Math.min(2 * this.backOff, LONGEST_BACK_OFF) : FIRST_BACK_OFF;
+		return this.backOff;
+	}
+
+	boolean isFailing() {
+		return this.backOff != 0;
+	}
+
+	boolean isFailureLogged() {
+		return this.failureLogged;
+	}
+
+	void onFailureLogged() {
+		this.failureLogged = true;
+	}
+
+	/**
+	 * Describe the loop's problem for operators.
+	 * @param nextRoundDue in terms of {@link System#nanoTime()}
+	 * @return the problem, or {@code null} if there is none
+	 */
+	@Nullable String problem(long nextRoundDue) {
+		if (this.inRound && NodeClock.nanos() - this.roundBegan > this.maxRound) {
+			return "a round has not ended for %d s"
+				.formatted(TimeUnit.NANOSECONDS.toSeconds(NodeClock.nanos() - this.roundBegan));
+		}
+		if (!this.inRound && System.nanoTime() - nextRoundDue > this.maxRound) {
+			return "no thread runs it";
+		}
+		Throwable failure = this.persistentFailure;
+		return (failure != null) ? DatabaseFailure.cause(failure) : null;
+	}
+
+}
