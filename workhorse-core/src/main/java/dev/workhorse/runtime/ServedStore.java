@@ -38,7 +38,10 @@ final class ServedStore {
 
 	final StoreRuntime runtime;
 
-	/** Why its declaration is refused. A corrected one gets a new instance. */
+	/**
+	 * Why the store's declaration is refused, or {@code null}. A corrected declaration
+	 * gets a new instance of this class.
+	 */
 	final @Nullable String conflict;
 
 	private final long addedAt = NodeClock.nanos();
@@ -71,7 +74,8 @@ final class ServedStore {
 	}
 
 	/**
-	 * Return the store for a request, which may be the first to need its schema.
+	 * Return the store for a request, and prepare its schema first if that has not
+	 * happened yet.
 	 */
 	StoreRuntime prepared() {
 		if (!this.prepared) {
@@ -139,7 +143,7 @@ final class ServedStore {
 			this.started = true;
 			if (this.closed) {
 				this.runtime.stopWorker(Duration.ZERO);
-				this.runtime.signOff(StoreRuntime.signOffDeadline());
+				this.runtime.finishStop(StoreRuntime.finishStopDeadline());
 			}
 		}
 		catch (RuntimeException ex) {
@@ -183,9 +187,9 @@ final class ServedStore {
 		}
 	}
 
-	void signOff(long deadline) {
+	void finishStop(long deadline) {
 		if (this.started) {
-			this.runtime.signOff(deadline);
+			this.runtime.finishStop(deadline);
 		}
 		else {
 			this.runtime.endWaits(deadline);

@@ -50,8 +50,8 @@ final class SingleStore implements Stores {
 	@Override
 	public void stop(Duration grace) {
 		stopWorker(grace);
-		long deadline = StoreRuntime.signOffDeadline();
-		this.store.signOff(deadline);
+		long deadline = StoreRuntime.finishStopDeadline();
+		this.store.finishStop(deadline);
 		this.database.stopNotifications(deadline);
 	}
 

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 
 /**
- * Refuses a store whose {@code DataSource} leads to the schema of another store. The id
- * of a database changes with a restart or a failover, so stores whose database and schema
- * have the same names are asked for theirs again.
+ * Refuses a store whose {@code DataSource} points to the schema of another store. The id
+ * of a database changes with a restart or a failover. So if two stores have the same
+ * database and schema names, the id of the earlier one is read again.
  */
 final class StoreLocations {
 
@@ -48,7 +48,7 @@ final class StoreLocations {
 			return store.database.guard.cluster();
 		}
 		catch (DataAccessException ex) {
-			// the right to read it can be revoked
+			// The privilege to read the cluster id may have been revoked.
 			return null;
 		}
 	}

@@ -21,8 +21,8 @@ import dev.workhorse.internal.worker.NodeWorker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the stores of this node in line with the application's list. Only a manual node
- * accesses a database under its lock.
+ * Adds and removes the stores of this node to match the application's list. No database
+ * is accessed while this object's monitor is held, except on a manual node.
  */
 final class StoreRegistry {
 
@@ -163,11 +163,11 @@ final class StoreRegistry {
 	private void close(ServedStore store, Duration grace) {
 		this.closing.add(store);
 		stopInBackground(() -> {
-			long deadline = StoreRuntime.signOffDeadline();
+			long deadline = StoreRuntime.finishStopDeadline();
 			try {
 				store.stopWorker(grace);
-				deadline = StoreRuntime.signOffDeadline();
-				store.signOff(deadline);
+				deadline = StoreRuntime.finishStopDeadline();
+				store.finishStop(deadline);
 			}
 			finally {
 				for (StoreDatabase unused : forget(store)) {
@@ -190,7 +190,8 @@ final class StoreRegistry {
 	private synchronized List<StoreDatabase> forget(ServedStore store) {
 		this.closing.remove(store);
 		if (this.stopping && this.closing.isEmpty()) {
-			// until now, a handler could still enqueue in any store
+			// Forget the stores only now, because a running handler could still enqueue
+			// in any of them.
 			this.stores.clear();
 		}
 		this.locations.release(store);

@@ -8,8 +8,8 @@ import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.worker.NodeWorker;
 
 /**
- * Keeps stores from resting while they have jobs or miss notifications, and replaces the
- * slots of handlers whose database hangs. It runs no statement.
+ * Keeps stores from becoming idle while they run jobs or cannot receive notifications.
+ * Also replaces the slots of handlers whose database hangs. This loop runs no SQL.
  */
 final class StoreWatch extends Loop {
 

@@ -66,7 +66,7 @@ public final class Workhorse {
 	private final Supplier<Map<String, HandlerDefinition>> allHandlers;
 
 	/**
-	 * Held while it starts or stops, which may take as long as handlers may still run.
+	 * The lock for starting and stopping. A stop may hold it for the whole grace period.
 	 */
 	private final Object lifecycle = new Object();
 
@@ -76,7 +76,7 @@ public final class Workhorse {
 
 	private volatile boolean workerStopped;
 
-	// Takes everything out of the builder, which may change before a start.
+	// Copies all settings, because the builder may be changed before the start.
 	Workhorse(WorkhorseBuilder configuration) {
 		StoreSettings settings = new StoreSettings(configuration);
 		this.stores = (settings.stores != null) ? new DeclaredStores(settings.stores, settings)
@@ -264,7 +264,8 @@ public final class Workhorse {
 	}
 
 	/**
-	 * Whether it was started, and neither it nor its worker has stopped since.
+	 * Whether this instance was started, and neither it nor its worker has been stopped
+	 * since.
 	 * @return whether it runs
 	 */
 	public boolean isRunning() {
@@ -345,7 +346,8 @@ public final class Workhorse {
 	}
 
 	/**
-	 * The seam through which tests step the loops of the current store.
+	 * Return the internal parts of the current store, so that tests can run its loops
+	 * step by step.
 	 */
 	NodeParts parts() {
 		return this.stores.current().parts();

@@ -8,7 +8,10 @@ import java.time.Duration;
  */
 public final class Deadline {
 
-	/** Moving the clock wakes no thread, so a thread blocks at most this long at once. */
+	/**
+	 * The longest single wait. Moving the clock wakes no thread, so threads check
+	 * regularly.
+	 */
 	private static final Duration MAX_WAIT = Duration.ofMillis(50);
 
 	private final long time;

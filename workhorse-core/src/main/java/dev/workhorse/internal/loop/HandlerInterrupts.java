@@ -5,12 +5,15 @@ import java.util.Map;
 import java.util.WeakHashMap;
 
 /**
- * Remembers which handlers Workhorse has interrupted, because that can make a connection
- * pool hang.
+ * Remembers which handler threads Workhorse has interrupted, because an interrupt can
+ * make a connection pool hang.
  */
 public final class HandlerInterrupts {
 
-	/** Those of all nodes, since virtual threads share their carriers within a JVM. */
+	/**
+	 * One instance for all nodes of a JVM, because their virtual threads share carrier
+	 * threads.
+	 */
 	public static final HandlerInterrupts SHARED = new HandlerInterrupts();
 
 	private static final Duration RECENT = Duration.ofSeconds(30);
@@ -23,8 +26,8 @@ public final class HandlerInterrupts {
 	}
 
 	/**
-	 * Whether a handler was interrupted a moment ago, or has yet to notice its interrupt,
-	 * as one that goes on computing.
+	 * Whether a handler was interrupted recently, or has not yet noticed its interrupt,
+	 * for example because it is still computing.
 	 */
 	public synchronized boolean areRecent() {
 		long now = NodeClock.nanos();

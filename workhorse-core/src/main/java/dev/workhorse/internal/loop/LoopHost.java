@@ -11,7 +11,7 @@ public interface LoopHost {
 	Future<?> schedule(Runnable round, long delayNanos);
 
 	/**
-	 * Name one of its loops for the log.
+	 * Describe a hosted loop for log messages.
 	 */
 	default String describe(String loop) {
 		return loop;

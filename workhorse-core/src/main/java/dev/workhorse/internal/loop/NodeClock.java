@@ -6,9 +6,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the durations on which loops and workers base their decisions. It is
- * {@link System#nanoTime()} until a test moves or stops it, and like that it serves the
- * whole JVM. A thread that blocks uses a {@link Deadline}.
+ * Measures the durations on which loops and workers base their decisions. The clock
+ * equals {@link System#nanoTime()} until a test moves or stops it, which affects the
+ * whole JVM. A thread that blocks uses a {@link Deadline} instead.
  */
 public final class NodeClock {
 

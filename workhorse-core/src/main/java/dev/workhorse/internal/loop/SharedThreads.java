@@ -29,8 +29,8 @@ public final class SharedThreads {
 	}
 
 	/**
-	 * Create a factory of daemon threads with the current class loader, whoever calls it
-	 * later.
+	 * Create a factory of daemon threads. They get the context class loader of this
+	 * method's caller, even if another thread uses the factory later.
 	 */
 	public static ThreadFactory factory(String name) {
 		ClassLoader loader = Thread.currentThread().getContextClassLoader();
@@ -51,8 +51,8 @@ public final class SharedThreads {
 	}
 
 	/**
-	 * Call any factory on a new thread each time, so that its threads have nothing to
-	 * inherit but the current class loader.
+	 * Wrap a factory so that each call happens on a fresh thread. The threads that it
+	 * creates then inherit no thread-locals, only the current context class loader.
 	 */
 	public static ThreadFactory withoutInheritance(ThreadFactory threads) {
 		ThreadFactory parents = factory("thread-factory");

@@ -1,5 +1,5 @@
 /**
- * The threads on which the library works by itself.
+ * Background loops, and the threads and clock that they use.
  */
 @NullMarked
 package dev.workhorse.internal.loop;

@@ -14,16 +14,16 @@ import dev.workhorse.internal.loop.NodeClock;
 public final class Idleness {
 
 	/**
-	 * Shorter than {@link #IDLE_AFTER}, so that other nodes still poll when an
-	 * announcement is skipped.
+	 * Shorter than {@link #IDLE_AFTER}. So when an announcement is skipped, the previous
+	 * one still keeps the other nodes polling.
 	 */
 	private static final Duration ANNOUNCE_INTERVAL = Duration.ofSeconds(1);
 
 	private static final Duration IDLE_AFTER = Duration.ofSeconds(3);
 
-	private final AtomicBoolean resting = new AtomicBoolean();
+	private final AtomicBoolean slowedDown = new AtomicBoolean();
 
-	private final List<Runnable> alarms = new CopyOnWriteArrayList<>();
+	private final List<Runnable> wakeActions = new CopyOnWriteArrayList<>();
 
 	private volatile long activeAt = NodeClock.nanos();
 
@@ -47,21 +47,22 @@ public final class Idleness {
 	}
 
 	/**
-	 * Add an action that ends the long wait of a loop.
+	 * Add an action that wakes a slowed-down loop when the store becomes active again.
 	 */
-	public void onActive(Runnable alarm) {
-		this.alarms.add(alarm);
+	public void onActive(Runnable wakeAction) {
+		this.wakeActions.add(wakeAction);
 	}
 
 	/**
-	 * Whether a loop may wait long. If so, the next activity runs the alarms.
+	 * Whether the store is idle, so that a loop may lengthen its wait. If so, the next
+	 * activity runs the actions that were added with {@link #onActive}.
 	 */
 	public boolean mayRest() {
 		if (duration().compareTo(IDLE_AFTER) < 0) {
 			return false;
 		}
-		this.resting.set(true);
-		// activity between the first look and the flag has run no alarm
+		this.slowedDown.set(true);
+		// Check again, because activity just before the flag was set has woken no loop.
 		return duration().compareTo(IDLE_AFTER) >= 0;
 	}
 
@@ -71,8 +72,8 @@ public final class Idleness {
 
 	public void noteActivity() {
 		this.activeAt = NodeClock.nanos();
-		if (this.resting.compareAndSet(true, false)) {
-			this.alarms.forEach(Runnable::run);
+		if (this.slowedDown.compareAndSet(true, false)) {
+			this.wakeActions.forEach(Runnable::run);
 		}
 	}
 

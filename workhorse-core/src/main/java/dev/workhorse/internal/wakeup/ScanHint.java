@@ -7,13 +7,15 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Tells a node where to look for the jobs that a wake-up is about, and how soon. Only a
- * claim that cannot afford to look everywhere needs the place.
+ * Tells a node where to look for the jobs of a wake-up, and how soon. Only claims of
+ * limited queues use the position, because they may be too costly to read the whole
+ * queue.
  *
- * @param age how long they have been due at most
- * @param predecessors jobs that have held up their concurrency keys. They stand for those
- * keys, which a notification would show to every user of the database.
- * @param urgent whether something may be waiting for them, so that no node should
+ * @param age the longest time for which the jobs may have been due
+ * @param predecessors ended jobs that have blocked their concurrency keys. They are sent
+ * instead of the keys, because every user of the database can read a notification.
+ * @param urgent whether a caller or another job may be waiting for the jobs, so that
+ * nodes must not delay their claims
  */
 public record ScanHint(Duration age, List<UUID> predecessors, boolean urgent) {
 
@@ -23,10 +25,10 @@ public record ScanHint(Duration age, List<UUID> predecessors, boolean urgent) {
 	/** Any job of the queue may be able to start. */
 	public static final ScanHint ANYWHERE = new ScanHint(ANY_AGE, List.of(), true);
 
-	/** Only jobs that a claim finds without a lead may be able to start. */
+	/** The jobs are where a claim looks anyway. */
 	public static final ScanHint DEFAULT_SCAN = new ScanHint(Duration.ZERO, List.of(), true);
 
-	/** A notification has room for 8,000 bytes. */
+	/** Keeps a notification below the limit of 8,000 bytes. */
 	private static final int MAX_PREDECESSORS = 50;
 
 	public static ScanHint ofNewJobs(Duration age) {
@@ -38,7 +40,8 @@ public record ScanHint(Duration age, List<UUID> predecessors, boolean urgent) {
 	}
 
 	/**
-	 * Lead to the jobs of both. Of too many predecessors it names the latest.
+	 * Merge two scan hints. If they have too many predecessors, the result keeps the
+	 * latest, and asks for jobs of any age.
 	 */
 	public ScanHint and(ScanHint later) {
 		List<UUID> all = Stream.concat(this.predecessors.stream(), later.predecessors.stream()).toList();

@@ -21,9 +21,9 @@ import org.postgresql.PGConnection;
 import org.springframework.jdbc.support.JdbcUtils;
 
 /**
- * Recognizes a pooler in transaction mode, without changing any session. There,
- * {@code LISTEN} would stay on a session that others use, and fill their connections with
- * notifications that nobody reads.
+ * Detects a pooler in transaction mode, without changing any session. Behind such a
+ * pooler, {@code LISTEN} would stay active on a session that other clients use, and fill
+ * their connections with notifications that nobody reads.
  */
 final class SharedSessions {
 
@@ -38,7 +38,7 @@ final class SharedSessions {
 	 * Whether a connection may share its session with others. Also true behind a pooler
 	 * if no second connection is free to find out.
 	 */
-	static boolean mayServe(Connection connection, DataSource pool) throws SQLException {
+	static boolean mayShareSession(Connection connection, DataSource pool) throws SQLException {
 		int session = session(connection);
 		// a pooler gives its clients a process id of its own
 		if (session == connection.unwrap(PGConnection.class).getBackendPID()) {

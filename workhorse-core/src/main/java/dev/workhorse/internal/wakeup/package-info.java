@@ -1,5 +1,6 @@
 /**
- * Hints that a queue has work: within this process and to the other nodes.
+ * Tells workers that there is work, on this node by method calls and on other nodes by
+ * {@code NOTIFY}. Start at {@code WakeUps}.
  */
 @NullMarked
 package dev.workhorse.internal.wakeup;

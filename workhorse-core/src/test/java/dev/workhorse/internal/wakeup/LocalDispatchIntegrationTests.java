@@ -87,7 +87,7 @@ class LocalDispatchIntegrationTests {
 	}
 
 	@Test
-	void offeredJobsThatFindNoSlotAreAnnounced() {
+	void locallyDispatchedJobsThatFindNoSlotAreAnnounced() {
 		// They lack a hint of their own, and take the slots that the next job counts on.
 		Workhorse silent = database.builder().manual().build();
 		silent.queue().enqueueAll(requests("work", SLOTS));

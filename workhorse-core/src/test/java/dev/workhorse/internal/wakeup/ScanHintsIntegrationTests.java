@@ -85,14 +85,14 @@ class ScanHintsIntegrationTests {
 	}
 
 	@Test
-	void cancelledJobLeadsToItsKey() {
+	void scanHintOfACancelledJobPointsToItsKey() {
 		UUID job = this.node.queue().enqueue("other", 1);
 		this.node.jobs().cancel(job, AUDIT);
 		assertThat(this.removed).containsExactly(ScanHint.behind(job));
 	}
 
 	@Test
-	void bulkRemovalsLeadAnywhere() {
+	void bulkRemovalsAskForAScanAnywhere() {
 		for (BulkAction action : List.of(BulkAction.cancel(), BulkAction.purge(), BulkAction.erase())) {
 			this.removed.clear();
 			JobSearch search = JobSearch.all().among(List.of(this.node.queue().enqueue("other", 1)));

@@ -35,8 +35,9 @@ public final class Batch {
 	}
 
 	/**
-	 * The largest batch that an attempt may join. It shrinks with each retry, so that a
-	 * job that fails every call does not use up the attempts of the others.
+	 * The size of the largest batch that an attempt may join. The size is halved with
+	 * each retry, so that a job that fails every call does not use up the attempts of
+	 * other jobs.
 	 */
 	static int maxSize(HandlerDefinition handler, int attempt, int maxAttempts, int crashes) {
 		if (crashes > 0 || (attempt > 1 && attempt >= maxAttempts)) {
@@ -49,7 +50,7 @@ public final class Batch {
 	/**
 	 * Add an attempt if it fits.
 	 */
-	public boolean offer(Attempt attempt) {
+	public boolean tryAdd(Attempt attempt) {
 		int newLimit = Math.min(this.limit, maxSize(attempt));
 		if (!attempt.type().equals(this.handler.type()) || this.attempts.size() >= newLimit) {
 			return false;
@@ -70,7 +71,7 @@ public final class Batch {
 		}
 	}
 
-	int room() {
+	int freeCapacity() {
 		return this.limit - this.attempts.size();
 	}
 

@@ -23,7 +23,7 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  *
  * @param maxSizes the largest batch that each of them may join, in the order of claims
  * @param longestWait how long the oldest has been due
- * @param cutShort whether more may lie behind a backlog of other types
+ * @param cutShort whether the search stopped early in a backlog of other types
  */
 record BatchCandidates(List<Integer> maxSizes, Duration longestWait, boolean cutShort) {
 
@@ -64,7 +64,7 @@ record BatchCandidates(List<Integer> maxSizes, Duration longestWait, boolean cut
 	 */
 	int fitting(Batch batch) {
 		int size = batch.attempts().size();
-		int limit = size + batch.room();
+		int limit = size + batch.freeCapacity();
 		int count = 0;
 		for (int maxSize : this.maxSizes) {
 			limit = Math.min(limit, maxSize);

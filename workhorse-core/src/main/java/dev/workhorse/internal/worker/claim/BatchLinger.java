@@ -13,13 +13,17 @@ import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.sql.SchemaJdbc;
 
 /**
- * Keeps a job type out of the claims of a queue until a full batch is ready, or its
- * oldest job has lingered long enough. Used by the dispatcher's thread only.
+ * Applies the batch linger: keeps a job type out of a queue's claims until a full batch
+ * is ready, or its oldest job has waited for the configured time. Used by the
+ * dispatcher's thread only.
  */
 final class BatchLinger {
 
-	/** Behind a long backlog jobs wait anyway, and looking for them is costly. */
-	private static final Duration REST_DURING_BACKLOG = Duration.ofMillis(250);
+	/**
+	 * How long to skip the checks behind a backlog of other types, where jobs wait anyway
+	 * and the checks are costly.
+	 */
+	private static final Duration SKIP_DURING_BACKLOG = Duration.ofMillis(250);
 
 	private final SchemaJdbc jdbc;
 
@@ -27,31 +31,31 @@ final class BatchLinger {
 
 	private final Claimable everything;
 
-	private final List<HandlerDefinition> lingering;
+	private final List<HandlerDefinition> withBatchLinger;
 
-	private long restsUntil = NodeClock.nanos();
+	private long skipChecksUntil = NodeClock.nanos();
 
 	BatchLinger(SchemaJdbc jdbc, String queue, Map<String, HandlerDefinition> handlers) {
 		this.jdbc = jdbc;
 		this.queue = queue;
 		this.everything = new Claimable(handlers.keySet(), Integer.MAX_VALUE, SlotClaim.UNTIL_WOKEN);
-		this.lingering = handlers.values()
+		this.withBatchLinger = handlers.values()
 			.stream()
 			.filter((handler) -> handler.batching() != null && !handler.batching().linger().isZero())
 			.toList();
 	}
 
 	Claimable check() {
-		if (this.lingering.isEmpty() || NodeClock.nanos() - this.restsUntil < 0) {
+		if (this.withBatchLinger.isEmpty() || NodeClock.nanos() - this.skipChecksUntil < 0) {
 			return this.everything;
 		}
 		Set<String> types = new HashSet<>(this.everything.types());
 		int maxJobs = Integer.MAX_VALUE;
 		Duration untilNext = SlotClaim.UNTIL_WOKEN;
-		for (HandlerDefinition handler : this.lingering) {
+		for (HandlerDefinition handler : this.withBatchLinger) {
 			BatchCandidates ready = BatchCandidates.find(this.jdbc, this.queue, this.everything.types(), handler);
 			if (ready.cutShort()) {
-				this.restsUntil = NodeClock.nanos() + REST_DURING_BACKLOG.toNanos();
+				this.skipChecksUntil = NodeClock.nanos() + SKIP_DURING_BACKLOG.toNanos();
 				return this.everything;
 			}
 			Batching batching = Objects.requireNonNull(handler.batching());

@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.UUID;
 
 import dev.workhorse.internal.sql.SqlValues;
-import dev.workhorse.internal.worker.scan.Lookback;
+import dev.workhorse.internal.worker.scan.ScanOverlap;
 
 /**
  * A position in the order in which the jobs of a queue are claimed.
@@ -19,7 +19,7 @@ import dev.workhorse.internal.worker.scan.Lookback;
 public record ClaimCursor(int rank, Instant runAt, UUID jobId) {
 
 	/** Before every job. */
-	public static final ClaimCursor START = before(Short.MIN_VALUE, Lookback.START);
+	public static final ClaimCursor START = before(Short.MIN_VALUE, ScanOverlap.START);
 
 	/**
 	 * The order of claims. Unlike {@link UUID}, PostgreSQL compares ids without a sign.

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param ahead the types it may claim ahead of free slots, {@code null} for a claim for
  * free slots, which takes any job
  * @param maxJobs how many jobs to claim at most
- * @param after the positions after which to begin, in order; each holds up to the
+ * @param after the positions after which to begin, in order; each applies up to the
  * priority of the next one
  */
 public record ClaimRequest(String queue, Collection<String> types, @Nullable Collection<String> ahead, int maxJobs,

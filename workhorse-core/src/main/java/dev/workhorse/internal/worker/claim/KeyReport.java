@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Function;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.workhorse.internal.worker.claim.KeyPasses.Slice;
+import dev.workhorse.internal.worker.claim.KeyScans.Slice;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  * @param keys the open keys, {@code null} if there are too many
  * @param ranks the ranks that it has read
  * @param missedJobs whether it could not check the keys of all new jobs
- * @param rateHolds whether a used-up rate holds back a key that it has checked
+ * @param rateBlocksKey whether a used-up rate blocks a key that it has checked
  * @param at the database's time
  * @param untilExpiry how long until a start stops counting
  * @param slice the slice that it has read
  */
-record KeyReport(@Nullable List<String> keys, List<Integer> ranks, boolean missedJobs, boolean rateHolds, Instant at,
+record KeyReport(@Nullable List<String> keys, List<Integer> ranks, boolean missedJobs, boolean rateBlocksKey, Instant at,
 		Duration untilExpiry, Slice slice) {
 
 	static KeyReport of(JsonNode json) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param claim the jobs
  * @param capacity how many jobs the limits allowed
- * @param stop where the turns stopped
+ * @param stop where the round robin over the keys stopped
  * @param stoppedEarly whether it has not looked at all keys: it has skipped many full
  * ones, or others have taken jobs that it had found
  * @param skippedBusyKey whether it has skipped a key that others have locked, or jobs
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * allows another start, {@code null} if none is used up
  * @param progress the facts that let later claims read less
  */
-record LimitedClaim(Claim claim, int capacity, Turn stop, boolean stoppedEarly, boolean skippedBusyKey,
+record LimitedClaim(Claim claim, int capacity, RoundRobinCursor stop, boolean stoppedEarly, boolean skippedBusyKey,
 		@Nullable Duration untilRateAllows, Progress progress) {
 
 	List<ClaimedJob> jobs() {
@@ -37,13 +37,13 @@ record LimitedClaim(Claim claim, int capacity, Turn stop, boolean stoppedEarly, 
 		return jobs().size() == this.capacity;
 	}
 
-	static LimitedClaim read(ResultSet rows, String queue, QueueSettings settings, Turn start) throws SQLException {
+	static LimitedClaim read(ResultSet rows, String queue, QueueSettings settings, RoundRobinCursor start) throws SQLException {
 		if (!rows.next()) {
 			// the queue is paused
 			return new LimitedClaim(Claim.NOTHING, 0, start, false, false, null, new Progress(null, null));
 		}
 		String key = rows.getString("at_key");
-		Turn stop = (key != null) ? new Turn(start.firstKey(), rows.getInt("at_rank"), rows.getInt("at_round"), key)
+		RoundRobinCursor stop = (key != null) ? new RoundRobinCursor(start.firstKey(), rows.getInt("at_rank"), rows.getInt("at_round"), key)
 				: start;
 		long rateFree = rows.getLong("rate_free_ms");
 		Duration untilRateAllows = (rows.wasNull()) ? null : Duration.ofMillis(rateFree);
@@ -59,7 +59,7 @@ record LimitedClaim(Claim claim, int capacity, Turn stop, boolean stoppedEarly, 
 	}
 
 	/**
-	 * Whether a job with a key has taken its turn.
+	 * Whether the claim includes a job with a limited concurrency key.
 	 */
 	boolean hasJobOfAKey() {
 		return jobs().stream().anyMatch((job) -> job.limitedKey() != null);
@@ -68,7 +68,7 @@ record LimitedClaim(Claim claim, int capacity, Turn stop, boolean stoppedEarly, 
 	/**
 	 * The facts of a claim that let later ones read less.
 	 *
-	 * @param earliestStart of the running jobs, {@code null} if it did not count them
+	 * @param earliestStart the earliest start of the running jobs, {@code null} if it did not count them
 	 * @param openKeys what it has found of the open keys, {@code null} if it did not look
 	 */
 	record Progress(@Nullable Instant earliestStart, @Nullable KeyReport openKeys) {

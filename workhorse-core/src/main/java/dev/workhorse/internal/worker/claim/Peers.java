@@ -6,29 +6,33 @@ import java.util.function.BooleanSupplier;
 import dev.workhorse.internal.loop.NodeClock;
 
 /**
- * Tracks whether the other nodes of a limited queue differ from this one. While they are
- * like itself, a job that its own claim could not start cannot start elsewhere either, so
- * it need not notify them. Used by the dispatcher's thread only.
+ * Tracks whether other nodes of a limited queue differ from this node in their limits or
+ * job types. If none does, a job that this node's claim could not start cannot start
+ * elsewhere either, so the other nodes need no notification. Used by the dispatcher's
+ * thread only.
  */
 final class Peers {
 
-	/** A node that has joined since then finds its first jobs by polling. */
+	/**
+	 * How long an answer is cached. A node that joins meanwhile finds its first jobs by
+	 * polling.
+	 */
 	private static final long VALID = Duration.ofSeconds(1).toNanos();
 
-	private final BooleanSupplier question;
+	private final BooleanSupplier query;
 
 	private long askedAt = NodeClock.nanos() - VALID;
 
 	private boolean differ;
 
-	Peers(BooleanSupplier question) {
-		this.question = question;
+	Peers(BooleanSupplier query) {
+		this.query = query;
 	}
 
 	boolean differ() {
 		long now = NodeClock.nanos();
 		if (now - this.askedAt >= VALID) {
-			this.differ = this.question.getAsBoolean();
+			this.differ = this.query.getAsBoolean();
 			this.askedAt = now;
 		}
 		return this.differ;

@@ -4,41 +4,41 @@ import java.time.Duration;
 import java.time.Instant;
 
 import dev.workhorse.internal.worker.claim.PostgresClaims.Claim;
-import dev.workhorse.internal.worker.scan.Lookback;
 import dev.workhorse.internal.worker.scan.OldSnapshot;
+import dev.workhorse.internal.worker.scan.ScanOverlap;
 
 /**
  * Decides where each claim of one queue begins to read: at the {@link QueueCursors}, or
- * as far back as the {@link Lookback} demands.
+ * as far back as the {@link ScanOverlap} demands.
  */
 final class QueueScan {
 
 	private final int types;
 
-	private final Lookback lookback;
+	private final ScanOverlap overlap;
 
 	private final QueueCursors cursors = new QueueCursors();
 
 	/**
-	 * Begin with a sweep.
+	 * Create a scan whose first claim reads the whole queue.
 	 * @param types how many job types the node handles
 	 */
 	QueueScan(int types, OldSnapshot snapshot) {
 		this.types = types;
-		this.lookback = new Lookback(snapshot);
+		this.overlap = new ScanOverlap(snapshot);
 	}
 
-	Lookback lookback() {
-		return this.lookback;
+	ScanOverlap overlap() {
+		return this.overlap;
 	}
 
 	/**
 	 * Begin a claim.
-	 * @param minSweepInterval how long it can do without a sweep
+	 * @param minFullScanInterval how long it can do without a full scan
 	 * @return the request with its cursors
 	 */
-	ClaimRequest begin(ClaimRequest request, Duration minSweepInterval) {
-		return request.from(this.cursors.begin(this.lookback.begin(minSweepInterval)));
+	ClaimRequest begin(ClaimRequest request, Duration minFullScanInterval) {
+		return request.from(this.cursors.begin(this.overlap.begin(minFullScanInterval)));
 	}
 
 	/**
@@ -47,7 +47,7 @@ final class QueueScan {
 	void keepLeftJobs(Claim claim) {
 		Instant since = claim.leftSince();
 		if (since != null) {
-			this.lookback.moveBack(since);
+			this.overlap.moveBack(since);
 		}
 	}
 

@@ -29,7 +29,8 @@ public final class QueueWarnings {
 						"Queue '{}' has strict-breaker, but no breaker. Set its pause-after-failures", queue);
 			}
 			if (settings.hasLimits() && !named.contains(queue) && !queue.equals(JobOptions.DEFAULT_QUEUE)) {
-				// any request may name a queue, so only a look-alike is evidence
+				// Requests may name any queue, so a queue that no job type names is
+				// suspicious only if another has a similar name.
 				sorted.entrySet()
 					.stream()
 					.filter((other) -> !other.getValue().hasLimits() && isTypo(queue, other.getKey()))

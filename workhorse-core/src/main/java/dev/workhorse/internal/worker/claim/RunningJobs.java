@@ -4,25 +4,27 @@ import java.time.Duration;
 import java.time.Instant;
 
 import dev.workhorse.internal.loop.NodeClock;
-import dev.workhorse.internal.worker.scan.Lookback;
 import dev.workhorse.internal.worker.scan.OldSnapshot;
+import dev.workhorse.internal.worker.scan.ScanOverlap;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Tells a count of a queue's running jobs how far back their starts can lie, so that it
- * skips the rows that an old snapshot keeps. The count stays exact: a job that runs now
- * ran at the last count, or was claimed after it.
+ * Remembers the earliest start of a queue's running jobs, so that the next count of these
+ * jobs can skip the dead rows that an old snapshot keeps. The count stays exact, because
+ * a job that runs now either ran at the last count or was claimed after it.
  */
 final class RunningJobs {
 
-	/** For the claims of nodes that do not take the queue's lock, or take it late. */
+	/**
+	 * A safety margin for claims by nodes that take the queue's lock late, or not at all.
+	 */
 	private static final Duration MARGIN = Duration.ofSeconds(1);
 
 	private final OldSnapshot snapshot;
 
-	private Instant since = Lookback.START;
+	private Instant since = ScanOverlap.START;
 
 	private long countedAt = NodeClock.nanos();
 
@@ -34,13 +36,13 @@ final class RunningJobs {
 
 	void begin(MapSqlParameterSource values) {
 		this.sentAt = NodeClock.nanos();
-		values.addValue("running_since", Lookback.text((this.snapshot.exists()) ? this.since : Lookback.START))
+		values.addValue("running_since", ScanOverlap.text((this.snapshot.exists()) ? this.since : ScanOverlap.START))
 			.addValue("counted_ms_ago", MARGIN.plusNanos(this.sentAt - this.countedAt).toMillis());
 	}
 
 	/**
 	 * End a claim.
-	 * @param earliestStart of the jobs that it counted, {@code null} if it did not count
+	 * @param earliestStart the earliest start of the jobs that it counted, {@code null} if it did not count
 	 */
 	void end(@Nullable Instant earliestStart) {
 		if (earliestStart != null) {

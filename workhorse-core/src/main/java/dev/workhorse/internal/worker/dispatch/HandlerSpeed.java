@@ -15,7 +15,8 @@ final class HandlerSpeed {
 	void record(long nanos) {
 		double average = this.averageNanos;
 		boolean slower = nanos > average || average == Double.MAX_VALUE;
-		// lost updates between threads only make the average a little older
+		// No lock: an update that is lost to another thread only leaves the average
+		// slightly outdated.
 		this.averageNanos = (slower) ? nanos : average + WEIGHT * (nanos - average);
 	}
 

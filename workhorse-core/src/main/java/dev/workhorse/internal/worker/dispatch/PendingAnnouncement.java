@@ -8,8 +8,9 @@ import dev.workhorse.internal.wakeup.ScanHint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The duty to notify other nodes of jobs that were offered to this node alone. It
- * outlasts a claim that finds no job, because a limit may hold that job back until this
+ * The notification that other nodes have not been sent, because this node expected to
+ * start the jobs itself. The dispatcher sends it if it may have left jobs. It stays
+ * pending after a claim that finds no job, because a limit may block the job until this
  * node is full or has stopped.
  */
 final class PendingAnnouncement {
@@ -26,7 +27,7 @@ final class PendingAnnouncement {
 
 	/**
 	 * Begin a claim.
-	 * @return whether an offer has come since the last one
+	 * @return whether jobs were dispatched locally since the previous claim
 	 */
 	synchronized boolean beginClaim() {
 		boolean fresh = this.unclaimed;
@@ -35,9 +36,9 @@ final class PendingAnnouncement {
 	}
 
 	/**
-	 * Notify the other nodes, unless that was done after the last offer.
+	 * Notify the other nodes, if a notification is pending.
 	 */
-	void passOn() {
+	void send() {
 		Pending due;
 		synchronized (this) {
 			due = this.pending;

@@ -15,14 +15,16 @@ import dev.workhorse.internal.loop.NodeClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's part of the breaker of one queue in one store. It counts failures in a row,
- * mirrors the stored state as of the last poll, and returns to full concurrency in steps.
- * A node without a threshold never opens the breaker, but obeys and probes it.
+ * This node's view of the circuit breaker of one queue in one store. It counts failures
+ * in a row, mirrors the stored state as of the last poll, and returns to full concurrency
+ * in steps. A node without a threshold never opens the breaker, but still obeys an open
+ * one and runs probes.
  */
 public final class Breaker {
 
 	/**
-	 * After the breaker has closed, one slot is added so often, and one for each success.
+	 * During recovery, one slot is added after each such interval, and one for each
+	 * success.
 	 */
 	public static final Duration STEP = Duration.ofSeconds(1);
 
@@ -47,7 +49,7 @@ public final class Breaker {
 
 	private volatile boolean probeDue;
 
-	private volatile @Nullable LeftProbe left;
+	private volatile @Nullable DeferredProbe deferred;
 
 	/** This node's latest probe, if that job had failed before. */
 	private volatile @Nullable UUID failedProbe;
@@ -69,7 +71,7 @@ public final class Breaker {
 	}
 
 	/**
-	 * Set how to release the jobs that are claimed ahead, and wake the queue's
+	 * Set the action that releases the jobs that are claimed ahead, and wakes the queue's
 	 * dispatcher.
 	 */
 	public void onClaimsAheadRevoked(Runnable revocation) {
@@ -131,7 +133,7 @@ public final class Breaker {
 	}
 
 	/**
-	 * Take over the stored state.
+	 * Adopt the stored state that a poll has read.
 	 */
 	void update(boolean open, boolean probeDue) {
 		if (open) {
@@ -151,7 +153,7 @@ public final class Breaker {
 	}
 
 	/**
-	 * Whether it is neither open, about to open, nor recovering.
+	 * Whether the breaker is closed, has finished recovering, and is not about to open.
 	 */
 	public boolean isFullyClosed() {
 		return this.opening.get() == null && this.state.get() == State.CLOSED;
@@ -162,15 +164,16 @@ public final class Breaker {
 	}
 
 	/**
-	 * Try no further probe until the next poll says so.
+	 * Start no further probe until a poll reports that one is due.
 	 */
 	public void onProbeTaken() {
 		this.probeDue = false;
 	}
 
 	/**
-	 * Note whether a probe had failed before. The database cannot tell later, because it
-	 * lists each probe as failed from its start.
+	 * Remember whether the probing job had failed before this probe. The database cannot
+	 * tell later, because it lists every probing job as failed as soon as the probe
+	 * starts.
 	 */
 	public void onProbeStarted(UUID jobId, Collection<UUID> failedJobs) {
 		this.failedProbe = (failedJobs.contains(jobId)) ? jobId : null;
@@ -181,14 +184,14 @@ public final class Breaker {
 	}
 
 	/**
-	 * Return when this node first left a probe to another node. That can be long after it
-	 * was planned, if the probe before it was slow.
+	 * Return when this node first deferred the planned probe to another node. That time
+	 * can be long after the planned one, if the previous probe was slow.
 	 */
-	public Instant givingWaySince(Instant planned, Instant now) {
-		LeftProbe probe = this.left;
+	public Instant deferringSince(Instant planned, Instant now) {
+		DeferredProbe probe = this.deferred;
 		if (probe == null || !probe.planned().equals(planned)) {
-			probe = new LeftProbe(planned, now);
-			this.left = probe;
+			probe = new DeferredProbe(planned, now);
+			this.deferred = probe;
 		}
 		return probe.since();
 	}
@@ -228,7 +231,7 @@ public final class Breaker {
 
 	}
 
-	private record LeftProbe(Instant planned, Instant since) {
+	private record DeferredProbe(Instant planned, Instant since) {
 
 	}
 

@@ -1,7 +1,8 @@
 /**
- * Pauses that begin and end without an operator: those of handlers, and the breaker. A
- * queue is paused while it has a row in {@code queue_control}, which is all that claims
- * and old nodes look at. That row holds no error message, so an erasure leaves no copy.
+ * Pauses that begin and end without an operator: those that handlers request, and those
+ * of the breaker. A queue is paused while it has a row in {@code queue_control}. Claims
+ * and nodes of older releases check only that row. The row contains no error message, so
+ * erasing a job leaves no copy of its data there.
  */
 @NullMarked
 package dev.workhorse.internal.worker.pause;

@@ -10,14 +10,15 @@ import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.worker.claim.ClaimCursor;
-import dev.workhorse.internal.worker.scan.Lookback;
+import dev.workhorse.internal.worker.scan.ScanOverlap;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Polls a queue that is full of jobs which this node does not handle. An index by type
- * would slow down every job. Instead, each poll reads the jobs that became due since the
- * last one, and the next slice of the others for jobs that appeared with an old due time.
+ * Polls a queue that is full of jobs of types that this node does not handle. An index by
+ * type would slow down every job. Instead, each poll reads the jobs that became due since
+ * the previous poll. It also reads the next slice of the older jobs, to find jobs that
+ * were committed with an old due time.
  */
 final class CrowdedQueue {
 
@@ -49,7 +50,7 @@ final class CrowdedQueue {
 					.addValue("since", this.since)
 					.addValue("after_keyless", this.afterKeyless)
 					.addValue("after_rank", this.after.rank())
-					.addValue("after_run_at", Lookback.text(this.after.runAt()))
+					.addValue("after_run_at", ScanOverlap.text(this.after.runAt()))
 					.addValue("after_id", this.after.jobId())
 					.addValue("max_jobs", SLICE),
 				this::advance);

@@ -12,15 +12,19 @@ import dev.workhorse.internal.wakeup.WakeUps;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Makes jobs of events. Every node with a worker does it, whatever its own queues and
- * handlers, and waits for nobody. It does not poll: wake-ups and the promoter, which sees
- * pending events, wake it.
+ * Creates a job for each subscriber of an event. Every node with a worker runs this loop,
+ * whatever its queues and handlers, and skips events that another node has locked. The
+ * loop does not poll. It is woken by hints, and by the promoter when a poll sees pending
+ * events.
  */
 public final class EventDispatcher extends Loop {
 
 	private static final SqlStatement DISPATCH_EVENTS = SqlStatement.load(EventDispatcher.class, "dispatch-events.sql");
 
-	/** With the subscribers, a bound for the payloads that one statement copies. */
+	/**
+	 * Together with {@link #MAX_SUBSCRIBERS}, limits the payloads that one statement
+	 * copies.
+	 */
 	private static final int MAX_EVENTS = 20;
 
 	private static final int MAX_SUBSCRIBERS = 20;

@@ -54,7 +54,8 @@ final class PollSchedule {
 	void onWorkFound() {
 		if (this.idleness != null) {
 			this.idleness.noteActivity();
-			// The node with the handler or a free slot may be resting.
+			// The node that has the handler or a free slot may be polling rarely, because
+			// it takes the store for idle.
 			this.idleness.announceChange();
 		}
 	}
@@ -66,7 +67,7 @@ final class PollSchedule {
 
 	/**
 	 * How long to wait for the next poll.
-	 * @param nextOccurrence how long until a recurring job is due, which ends a rest
+	 * @param nextOccurrence how long until a recurring job is due; an idle store polls by then
 	 */
 	Duration untilPoll(@Nullable Duration nextOccurrence) {
 		Duration regular = Duration.ofNanos(Math.max(0, this.nextPoll - NodeClock.nanos()));

@@ -1,5 +1,6 @@
 /**
- * Makes due jobs ready, makes jobs of events, and polls for what wake-ups have missed.
+ * Makes due jobs ready, creates the jobs of events, and polls for work that wake-ups have
+ * missed.
  */
 @NullMarked
 package dev.workhorse.internal.worker.poll;

@@ -8,18 +8,22 @@ import java.util.List;
 import dev.workhorse.internal.loop.NodeClock;
 
 /**
- * What the polls of one job store have learned about an old snapshot. It keeps the index
- * entries of ended jobs, which a scan from the start has to read one by one.
+ * Tracks whether a long transaction in the database holds an old snapshot, as reported by
+ * the polls of one job store. An old snapshot keeps vacuum from removing the index
+ * entries of ended jobs, so a scan from the start of an index has to read them all.
  */
 public final class OldSnapshot {
 
-	/** A snapshot is old once it keeps so many ended attempts. */
+	/** A snapshot counts as old once it keeps this many ended attempts from vacuum. */
 	public static final int MIN_DEAD_ATTEMPTS = 2_000;
 
-	/** Sweeps are a second apart for so many dead attempts, so their load is constant. */
+	/**
+	 * The interval between full scans grows by a second for this many dead attempts,
+	 * which keeps their load constant.
+	 */
 	private static final int DEAD_ATTEMPTS_PER_SECOND = 20_000;
 
-	private static final Duration MAX_SWEEP_INTERVAL = Duration.ofMinutes(1);
+	private static final Duration MAX_FULL_SCAN_INTERVAL = Duration.ofMinutes(1);
 
 	private volatile long deadAttempts;
 
@@ -40,9 +44,9 @@ public final class OldSnapshot {
 	/**
 	 * The time between two scans from the start; zero without an old snapshot.
 	 */
-	public Duration sweepInterval() {
+	public Duration fullScanInterval() {
 		Duration interval = Duration.ofSeconds(this.deadAttempts).dividedBy(DEAD_ATTEMPTS_PER_SECOND);
-		return Collections.min(List.of(interval, MAX_SWEEP_INTERVAL));
+		return Collections.min(List.of(interval, MAX_FULL_SCAN_INTERVAL));
 	}
 
 	/**

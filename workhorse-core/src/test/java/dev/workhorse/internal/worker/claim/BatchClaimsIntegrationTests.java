@@ -56,7 +56,7 @@ class BatchClaimsIntegrationTests {
 			(items) -> this.calls.add(items.stream().map(JobItem::payload).sorted().toList()));
 
 	@Test
-	void backlogMakesFullBatchesAndOtherTypesKeepTheirTurn() {
+	void backlogMakesFullBatchesAndOtherTypesKeepTheirPosition() {
 		enqueue(0, 2);
 		this.queue.enqueue("plain", -1, this.options);
 		enqueue(2, 9);
@@ -66,7 +66,7 @@ class BatchClaimsIntegrationTests {
 	}
 
 	@Test
-	void jobsStayUnclaimedUntilTheBatchIsFullOrHasLingered() {
+	void jobsStayUnclaimedUntilTheBatchIsFullOrItsBatchLingerIsOver() {
 		List<UUID> jobs = enqueue(0, 6);
 		start(this.handler.linger(Duration.ofSeconds(30)), UnaryOperator.identity());
 		awaitJobs(4);

@@ -53,7 +53,7 @@ class ClaimJobsIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void claimLeavesTheKeyHeldAndForgetsAnEarlierPurge() {
+	void claimKeepsTheKeyOwnerAndForgetsAnEarlierPurge() {
 		UUID job = job("concurrency_key = 'a', holds_key = true, purge_request = '{}'");
 		claim().run();
 		assertThat(run(job, "state, holds_key, purge_request")).containsExactly("running", true, null);
@@ -134,7 +134,7 @@ class ClaimJobsIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void jobThatALingeringHandlerHoldsBackIsLeftOut() {
+	void jobThatALingeringHandlerBlocksIsLeftOut() {
 		node(NODE, at(30));
 		lingering("key_hash = sha256('key')");
 		UUID held = job("run_at = ?", at(-9));

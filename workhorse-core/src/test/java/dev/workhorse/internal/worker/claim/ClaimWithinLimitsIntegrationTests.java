@@ -29,7 +29,7 @@ class ClaimWithinLimitsIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void claimWithoutTurnsIsNeverBusy() {
+	void claimWithoutRoundRobinIsNeverBusy() {
 		assertThat(claim().with("running", 5).run().value("busy")).isEqualTo(false);
 	}
 
@@ -125,7 +125,7 @@ class ClaimWithinLimitsIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void jobHoldsItsKeyOnlyInAnOrderedQueue() {
+	void jobOwnsItsKeyOnlyInAnOrderedQueue() {
 		UUID unordered = job("concurrency_key = 'a', holds_key = true");
 		perKey(1).run();
 		UUID ordered = keyed("b");
@@ -136,7 +136,7 @@ class ClaimWithinLimitsIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void keysBeginAfterTheLastTurnAndWrapAroundOnce() {
+	void keysBeginAfterTheRoundRobinCursorAndWrapAroundOnce() {
 		Stream.of("a", "b", "c", "d").forEach(this::keyed);
 		assertThat(perKey(1).with("first_key", "b").with("max_jobs", 3).run().column("limited_key"))
 			.containsExactlyInAnyOrder("c", "d", "a");
@@ -150,7 +150,7 @@ class ClaimWithinLimitsIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void higherPriorityComesBeforeTheTurnOfAKey() {
+	void higherPriorityComesBeforeTheRoundRobinOfKeys() {
 		keyed("a");
 		UUID high = job("concurrency_key = 'b', priority = 1");
 		job("concurrency_key = 'c', priority = 2, queue = 'other'");
@@ -175,7 +175,7 @@ class ClaimWithinLimitsIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void freedKeyIsTriedOnlyAfterTheTurnsHaveGivenUp() {
+	void freedKeyIsTriedOnlyAfterTheRoundRobinHasGivenUp() {
 		Stream.of("a", "b").forEach(this::full);
 		keyed("c");
 		keyed("z");
@@ -189,7 +189,7 @@ class ClaimWithinLimitsIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void keyThatAnotherClaimHoldsIsSkippedAndReported() {
+	void keyThatAnotherClaimHasLockedIsSkippedAndReported() {
 		keyed("a");
 		keyed("b");
 		assertThat(whileKeyIsLocked("a", perKey(1)).row("limited_key", "busy")).containsExactly("b", true);
@@ -229,7 +229,7 @@ class ClaimWithinLimitsIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void fullQueueTakesNoTurns() {
+	void fullQueueSkipsTheRoundRobin() {
 		running();
 		keyed("a");
 		assertThat(perKey(1).with("running", 1).run().row("capacity", "at_key", "early")).containsExactly(0, null,
@@ -255,7 +255,7 @@ class ClaimWithinLimitsIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void turnsStopAtTheKeyThatFillsTheClaim() {
+	void roundRobinStopsAtTheKeyThatFillsTheClaim() {
 		job("concurrency_key = 'a', priority = 1");
 		Stream.of("b", "b", "c").forEach(this::keyed);
 		job("concurrency_key = 'a', queue = 'other', priority = 1");
@@ -263,7 +263,7 @@ class ClaimWithinLimitsIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void keyCountsOnlyItsJobsOfThePriorityWhoseTurnItIs() {
+	void keyCountsOnlyItsJobsOfTheCurrentPriority() {
 		job("concurrency_key = 'a', priority = 1");
 		keyed("a");
 		job("concurrency_key = 'b', priority = 1");
@@ -272,7 +272,7 @@ class ClaimWithinLimitsIntegrationTests extends AbstractStatementTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "state = 'scheduled'", "type = 'unknown'" })
-	void orderedKeyWhoseFirstJobCannotStartGivesWayToTheNextKey(String first) {
+	void orderedKeyWhoseFirstJobCannotStartIsSkippedForTheNextKey(String first) {
 		job("concurrency_key = 'a', " + first);
 		keyed("a");
 		keyed("b");
@@ -311,7 +311,7 @@ class ClaimWithinLimitsIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void turnsWhoseJobsWereLockedSayThatOtherKeysMayHaveSome() {
+	void roundRobinWhoseJobsWereLockedSaysThatOtherKeysMayHaveSome() {
 		keyed("a");
 		keyed("b");
 		assertThat(whileLocked("select from workhorse.job_run for update", perKey(1).with("max_jobs", 1)::run)

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class FirstInOrderIntegrationTests extends AbstractStatementTests {
 
 	@Test
-	void jobThatHoldsTheKeyComesBeforeEarlierOnes() {
+	void keyOwnerComesBeforeEarlierOnes() {
 		job("concurrency_key = 'a', run_at = ?", at(-5));
 		UUID expected = job("concurrency_key = 'a', holds_key = true, state = 'scheduled', run_at = ?", at(5));
 		assertThat(first()).isEqualTo(expected);
@@ -47,7 +47,7 @@ class FirstInOrderIntegrationTests extends AbstractStatementTests {
 			value = { "concurrency_key = 'b' | false", "concurrency_key = 'b', queue = 'other' | true",
 					"concurrency_key = null | true", "concurrency_key = 'b', holds_key = true | true",
 					"concurrency_key = 'b', worker = gen_random_uuid() | true" })
-	void jobGivesUpItsPlaceOnlyWhileTheOneItWaitsForAwaitsItsTurn(String before, boolean keepsPlace) {
+	void jobGivesUpItsPlaceOnlyWhileTheOneItWaitsForIsBehindIt(String before, boolean keepsPlace) {
 		UUID waiting = job("concurrency_key = 'a', state = 'waiting', after_id = ?", job(before));
 		UUID later = job("concurrency_key = 'a'");
 		assertThat(first()).isEqualTo((keepsPlace) ? waiting : later);
@@ -80,7 +80,7 @@ class FirstInOrderIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void onlyAJobWithAKeyHoldsIt() {
+	void onlyAJobWithAKeyOwnsIt() {
 		UUID keyed = job("concurrency_key = 'a'");
 		job("concurrency_key = 'b'");
 		statement("worker/claim/hold-key").with("job_id", keyed).run();

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Which jobs join a batch, and how long they linger for one.
+ * Which jobs join a batch, and how long their batch linger lasts.
  */
 class FormingBatchesIntegrationTests extends AbstractPartsTests {
 
@@ -45,11 +45,11 @@ class FormingBatchesIntegrationTests extends AbstractPartsTests {
 		handle(HandlerDefinition.ofBatch("mail", Integer.class, 8, (items) -> {
 		}));
 		Batch batch = new Batch(attempt(), new BatchBudget(1));
-		assertThat(batch.offer(attempt(job("type = 'mail'")))).isFalse();
-		assertThat(batch.offer(attempt(job("crashes = 1")))).isFalse();
-		assertThat(batch.room()).isEqualTo(7);
-		assertThat(batch.offer(attempt(job("attempt = 1")))).isTrue();
-		assertThat(batch.room()).isEqualTo(2);
+		assertThat(batch.tryAdd(attempt(job("type = 'mail'")))).isFalse();
+		assertThat(batch.tryAdd(attempt(job("crashes = 1")))).isFalse();
+		assertThat(batch.freeCapacity()).isEqualTo(7);
+		assertThat(batch.tryAdd(attempt(job("attempt = 1")))).isTrue();
+		assertThat(batch.freeCapacity()).isEqualTo(2);
 	}
 
 	@Test
@@ -60,7 +60,7 @@ class FormingBatchesIntegrationTests extends AbstractPartsTests {
 		UUID large = job();
 		setJob(large, "payload = to_jsonb(repeat('a', ?))", budget.bytes());
 		this.runner.batches().run(List.of(attempt(large)), budget);
-		assertThat(batches.newBatch(first).room()).isZero();
+		assertThat(batches.newBatch(first).freeCapacity()).isZero();
 	}
 
 	@Test
@@ -82,7 +82,7 @@ class FormingBatchesIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void orderOfCandidatesSaysNothingWhereKeysTakeTurns() {
+	void orderOfCandidatesSaysNothingWhereKeysAreServedRoundRobin() {
 		Attempt first = attempt(job("concurrency_key = 'a'"));
 		job("concurrency_key = 'a', crashes = 1");
 		job("concurrency_key = 'b'");
@@ -121,7 +121,7 @@ class FormingBatchesIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void typeLingersUntilItsOldestJobHasWaitedLongEnough() {
+	void batchLingerLastsUntilItsOldestJobHasWaitedLongEnough() {
 		assertThat(claimable()).isEqualTo(new Claimable(Set.of(), Integer.MAX_VALUE, SlotClaim.UNTIL_WOKEN));
 		job("run_at = ?", at(-50));
 		job("run_at = ?, priority = -1", at(-10));
@@ -138,7 +138,7 @@ class FormingBatchesIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void fullBatchDoesNotLingerAndItsClaimLeavesTheNextOneAlone() {
+	void fullBatchSkipsTheBatchLingerAndItsClaimLeavesTheNextOneAlone() {
 		jobs(9, "priority = 0");
 		SlotClaim claim = new JobClaimer("q", QueueSettings.DEFAULTS, this.claims, this.handlers, new OldSnapshot())
 			.forFreeSlots(10);
@@ -147,14 +147,14 @@ class FormingBatchesIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void nothingLingersBehindALongBacklog() {
+	void batchLingerIsSkippedBehindALongBacklog() {
 		handle(HandlerDefinition.of("mail", Integer.class, (payload, job) -> payload));
 		jobs(BatchScan.MAX_CANDIDATES, "type = 'mail'");
 		assertThat(claimable().types()).containsExactlyInAnyOrder("work", "mail");
 	}
 
 	@Test
-	void lingerNeverLengthensTheWaitAfterAClaim() {
+	void batchLingerNeverLengthensTheWaitAfterAClaim() {
 		Claimable claimable = new Claimable(Set.of(), 8, Duration.ofSeconds(10));
 		assertThat(claimable.adjust(SlotClaim.NOTHING).untilNext()).hasSeconds(10);
 		assertThat(claimable.adjust(new SlotClaim(List.of(), Duration.ofSeconds(1))).untilNext()).hasSeconds(1);
@@ -197,7 +197,7 @@ class FormingBatchesIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void handlerThatDoesNotLingerLeavesClaimsUnbounded() {
+	void handlerWithoutBatchLingerLeavesClaimsUnbounded() {
 		handle(batchOf(8, (items) -> {
 		}));
 		assertThat(claimable().maxJobs()).isEqualTo(Integer.MAX_VALUE);

@@ -65,7 +65,7 @@ class KeyRoundsIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void keysTakeTurnsFromClaimToClaim() {
+	void keysAreServedRoundRobinFromClaimToClaim() {
 		Stream.of("a", "a", "b").forEach((key) -> job("concurrency_key = ?", key));
 		this.limited = limitedBy(QueueSettings.DEFAULTS.withKeyLimits(new Limits(2, null)));
 		assertThat(claim(1).untilNext()).isZero();
@@ -81,7 +81,7 @@ class KeyRoundsIntegrationTests extends AbstractPartsTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void freedKeyStaysAheadOfItsTurnIfItWasBusyOrTheClaimFull(boolean busy) {
+	void freedKeyStaysAheadOfTheRoundRobinIfItWasBusyOrTheClaimFull(boolean busy) {
 		fullKeys();
 		fullKeys();
 		UUID freed = job("concurrency_key = 'z'");
@@ -130,7 +130,7 @@ class KeyRoundsIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void jobOfALimitedKeyHoldsBackOthers() {
+	void jobOfALimitedKeyBlocksOthers() {
 		job("concurrency_key = 'a'");
 		assertThat(claim(1).jobs().get(0).limited().blocksOthers()).isTrue();
 	}

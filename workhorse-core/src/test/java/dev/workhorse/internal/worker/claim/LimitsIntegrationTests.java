@@ -216,7 +216,7 @@ class LimitsIntegrationTests {
 	}
 
 	@Test
-	void fullGroupHoldsBackNeitherOtherGroupsNorJobsWithoutOne() {
+	void fullGroupBlocksNeitherOtherGroupsNorJobsWithoutOne() {
 		List<UUID> blocked = new ArrayList<>();
 		for (int i = 0; i < 50; i++) {
 			blocked.add(enqueue("full", "full"));
@@ -272,7 +272,7 @@ class LimitsIntegrationTests {
 	}
 
 	@Test
-	void keysOfOnePriorityTakeTurns() {
+	void keysOfOnePriorityAreServedRoundRobin() {
 		List<String> ran = new CopyOnWriteArrayList<>();
 		EnqueueOptions.Schedulable options = EnqueueOptions.defaults().queue("turns");
 		for (int i = 0; i < 10; i++) {

@@ -161,7 +161,7 @@ class OrderedQueueIntegrationTests {
 	}
 
 	@Test
-	void jobThatMovesToAnotherKeyHoldsUpNeither() {
+	void jobThatMovesToAnotherKeyBlocksNeither() {
 		List<String> ran = new CopyOnWriteArrayList<>();
 		HandlerDefinition handler = HandlerDefinition.of("moved", String.class, (payload, job) -> {
 			if ("fails".equals(payload)) {

@@ -56,7 +56,7 @@ class ProbesIntegrationTests extends AbstractPartsTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "type = 'other'", "priority = -1", "concurrency_key = 'a'" })
 	void jobThatIsUnlikeTheEarlierProbesGoesBeforeARarerOneEvenIfItHasFailed(String difference) {
-		turn(2, job(), job());
+		setProbeCount(2, job(), job());
 		job();
 		List<UUID> unlike = Stream.generate(() -> job("fence = 1, " + difference)).limit(5).toList();
 		assertThat(failProbe()).isIn(unlike);
@@ -64,7 +64,7 @@ class ProbesIntegrationTests extends AbstractPartsTests {
 
 	@Test
 	void rarestKindGoesFirstAmongThoseThatHaveNotProbed() {
-		turn(2, job());
+		setProbeCount(2, job());
 		UUID rare = job("concurrency_key = 'a'");
 		jobs(5, "concurrency_key = 'b'");
 		assertThat(failProbe()).isEqualTo(rare);
@@ -72,8 +72,8 @@ class ProbesIntegrationTests extends AbstractPartsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "1, fence = 0", "2, fence = 0", "1, suspended = true", "1, ahead = true" })
-	void jobThatHasNotFailedGoesFirst(int turn, String assignment) {
-		turn(turn);
+	void jobThatHasNotFailedGoesFirst(int probes, String assignment) {
+		setProbeCount(probes);
 		UUID sound = job("run_at = ?, fence = 1", at(-9));
 		setRun(sound, assignment);
 		jobs(4, "fence = 1");
@@ -81,7 +81,7 @@ class ProbesIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void probesBeginAgainOnceEveryJobHasHadItsTurn() {
+	void probesBeginAgainOnceEveryJobHasProbed() {
 		UUID first = job();
 		UUID second = job();
 		assertThat(Stream.generate(this::failProbe).limit(5)).containsExactly(first, second, first, second, first);
@@ -136,7 +136,7 @@ class ProbesIntegrationTests extends AbstractPartsTests {
 	@Test
 	void probeSkipsAFullKeyAndMayTakeAnyJobOfAnother() {
 		limit(PER_KEY);
-		turn(1);
+		setProbeCount(1);
 		job("concurrency_key = 'a'");
 		UUID second = job("concurrency_key = 'a'");
 		running("concurrency_key = 'b'");
@@ -147,9 +147,9 @@ class ProbesIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void probeOfAnOrderedKeyIsItsFirstJobAndHoldsTheKey() {
+	void probeOfAnOrderedKeyIsItsFirstJobAndOwnsTheKey() {
 		limit(ORDERED);
-		turn(1);
+		setProbeCount(1);
 		UUID first = job("concurrency_key = 'a'");
 		job("concurrency_key = 'a'");
 		assertThat(List.of(failProbe(), failProbe())).containsOnly(first);
@@ -216,8 +216,8 @@ class ProbesIntegrationTests extends AbstractPartsTests {
 		this.probes = new Probes(this.claims, "q", List.of("work", "other"), settings);
 	}
 
-	private void turn(int turn, UUID... probed) {
-		execute("update workhorse.queue_control set probes = ?, probed = ?", turn, List.of(probed));
+	private void setProbeCount(int probes, UUID... probed) {
+		execute("update workhorse.queue_control set probes = ?, probed = ?", probes, List.of(probed));
 	}
 
 	private Optional<ClaimedJob> claim() {

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
-import dev.workhorse.internal.worker.scan.Lookback;
+import dev.workhorse.internal.worker.scan.ScanOverlap;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,11 +39,11 @@ class QueueCursorsTests {
 	}
 
 	@Test
-	void cursorGoesBackToTheOverlapAndASweepResetsIt() {
+	void cursorGoesBackToTheOverlapAndAFullScanResetsIt() {
 		this.cursors.advance(List.of(LAST), true);
 		assertThat(this.cursors.begin(LAST.runAt())).containsExactly(ClaimCursor.START,
 				ClaimCursor.before(-1, LAST.runAt()));
-		assertThat(this.cursors.begin(Lookback.START)).containsExactly(ClaimCursor.START);
+		assertThat(this.cursors.begin(ScanOverlap.START)).containsExactly(ClaimCursor.START);
 		assertThat(this.cursors.begin(SINCE)).containsExactly(ClaimCursor.START);
 	}
 

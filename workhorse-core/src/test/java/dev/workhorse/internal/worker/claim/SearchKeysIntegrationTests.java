@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 import dev.workhorse.internal.json.JsonText;
 import dev.workhorse.internal.worker.AbstractStatementTests;
-import dev.workhorse.internal.worker.claim.KeyPasses.Slice;
+import dev.workhorse.internal.worker.claim.KeyScans.Slice;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,8 +26,8 @@ class SearchKeysIntegrationTests extends AbstractStatementTests {
 		started("q", "open", -1, 0, 1);
 		started("q", "used", -1, 0, 2);
 		KeyReport others = search("keys: [`open`, `full`, `elsewhere`, `foreign`, `empty`]");
-		assertThat(others).extracting(KeyReport::keys, KeyReport::rateHolds).containsExactly(List.of("open"), false);
-		assertThat(search("keys: [`used`]")).extracting(KeyReport::keys, KeyReport::rateHolds)
+		assertThat(others).extracting(KeyReport::keys, KeyReport::rateBlocksKey).containsExactly(List.of("open"), false);
+		assertThat(search("keys: [`used`]")).extracting(KeyReport::keys, KeyReport::rateBlocksKey)
 			.containsExactly(List.of(), true);
 	}
 

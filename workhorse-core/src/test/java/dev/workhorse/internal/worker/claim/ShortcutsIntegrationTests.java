@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
  * A claim of a limited queue reads little among many blocked keys and under an old
- * snapshot, and still keeps limits, order, priorities and turns.
+ * snapshot, and still keeps limits, order, priorities and the round robin of keys.
  */
 @Tag(Kind.EXHAUSTIVE)
 class ShortcutsIntegrationTests extends AbstractPartsTests {
@@ -39,8 +39,8 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 
 	private static final Duration PAUSE = Duration.ofMillis(5);
 
-	/** The earliest sweep after a request, while regular ones are a minute apart. */
-	private static final Duration EARLY_SWEEP = Duration.ofSeconds(6);
+	/** The earliest full scan after a request, while regular ones are a minute apart. */
+	private static final Duration EARLY_FULL_SCAN = Duration.ofSeconds(6);
 
 	private static final String OLD = "run_at = '2029-12-31Z'";
 
@@ -64,7 +64,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void newJobIsFoundAtAnyPriorityAndAnOldOneBySweep(boolean ordered) {
+	void newJobIsFoundAtAnyPriorityAndAnOldOneByFullScan(boolean ordered) {
 		underAnOldSnapshot((ordered) ? QueueSettings.DEFAULTS.inOrder() : ONE_PER_KEY);
 		UUID old = job("concurrency_key = 'a', " + OLD);
 		UUID low = job("concurrency_key = 'b', priority = -3");
@@ -77,7 +77,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "concurrency_key = 'a'", "concurrency_key = null" })
-	void jobOfAKnownAgeIsFoundAtOnceAndAnyOtherByAnEarlySweep(String key) {
+	void jobOfAKnownAgeIsFoundAtOnceAndAnyOtherByAnEarlyFullScan(String key) {
 		underAnOldSnapshot(QueueSettings.DEFAULTS.withKeyLimits(new Limits(2, null)));
 		UUID late = job(key + ", run_at = ?", at(-5));
 		UUID old = job(key + ", " + OLD);
@@ -86,8 +86,8 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 		this.shortcuts.expect(ScanHint.ofNewJobs(Duration.ofSeconds(5)));
 		assertThat(claimed(5)).containsExactly(late);
 		this.shortcuts.expect(ScanHint.ANYWHERE);
-		assertThat(claim(5).untilNext()).isBetween(EARLY_SWEEP.minusMillis(1), EARLY_SWEEP);
-		pass(EARLY_SWEEP);
+		assertThat(claim(5).untilNext()).isBetween(EARLY_FULL_SCAN.minusMillis(1), EARLY_FULL_SCAN);
+		pass(EARLY_FULL_SCAN);
 		assertThat(claimed(5)).containsExactly(old);
 	}
 
@@ -100,7 +100,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void openKeysTakeTurnsUntilTheirBacklogIsDone() {
+	void openKeysAreServedRoundRobinUntilTheirBacklogIsDone() {
 		Stream.of("a", "a", "a", "b", "b", "c").forEach((key) -> job("concurrency_key = ?, " + OLD, key));
 		this.snapshot.onCount(100_000_000);
 		limit(QueueSettings.DEFAULTS.withKeyLimits(new Limits(9, null)));
@@ -154,10 +154,10 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void predecessorsThatPileUpGiveWayToASweep() {
+	void predecessorsThatPileUpAreReplacedByAFullScan() {
 		underAnOldSnapshot(ONE_PER_KEY);
 		IntStream.range(0, 201).forEach((i) -> this.shortcuts.expect(ScanHint.behind(newId())));
-		assertThat(claim(5).untilNext()).isLessThanOrEqualTo(EARLY_SWEEP);
+		assertThat(claim(5).untilNext()).isLessThanOrEqualTo(EARLY_FULL_SCAN);
 	}
 
 	@Test
@@ -165,7 +165,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 		underAnOldSnapshot(ONE_PER_KEY);
 		IntStream.range(0, 150).forEach((key) -> this.limited.onFreed("key-" + key));
 		assertThat(claim(5).untilNext()).isEqualTo(PAUSE);
-		assertThat(claim(5).untilNext()).isGreaterThan(EARLY_SWEEP);
+		assertThat(claim(5).untilNext()).isGreaterThan(EARLY_FULL_SCAN);
 	}
 
 	@Test
@@ -174,7 +174,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 		underAnOldSnapshot(ONE_PER_KEY);
 		UUID hidden = job("concurrency_key = 'a'");
 		jobs(500, "concurrency_key = 'full', run_at = run_at + interval '1 ms'");
-		pass(EARLY_SWEEP);
+		pass(EARLY_FULL_SCAN);
 		assertThat(claim(5)).isEqualTo(new SlotClaim(List.of(), PAUSE));
 		assertThat(claimed(5)).containsExactly(hidden);
 	}
@@ -232,7 +232,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void startThatHoldsBackNoJobCausesNoClaimWhenItExpires() {
+	void startThatBlocksNoJobCausesNoClaimWhenItExpires() {
 		underAnOldSnapshot(QueueSettings.DEFAULTS.withKeyLimits(new Limits(null, new Rate(9, Duration.ofSeconds(20)))));
 		job("concurrency_key = 'a'");
 		claim(5);
@@ -286,19 +286,19 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void oldJobThatTheTotalLimitHeldBackKeepsItsPosition() {
+	void oldJobThatTheTotalLimitBlockedKeepsItsPosition() {
 		running();
 		running();
-		UUID held = job(OLD);
+		UUID blocked = job(OLD);
 		underAnOldSnapshot(TWO_IN_ALL);
 		execute("delete from workhorse.job_run where state = 'running'");
 		job();
-		assertThat(claimed(1)).containsExactly(held);
+		assertThat(claimed(1)).containsExactly(blocked);
 	}
 
 	@Test
 	void amongManyBlockedKeysNewAndFreedOnesStartWithTheNextClaim() {
-		amongBlockedKeys(KeyPasses.SLICE + 100);
+		amongBlockedKeys(KeyScans.SLICE + 100);
 		UUID recent = job("concurrency_key = 'z', run_at = workhorse.clock()");
 		UUID freed = job("concurrency_key = 'y', " + OLD);
 		UUID unnoticed = job("concurrency_key = 'x', " + OLD);
@@ -315,8 +315,8 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void hintOfAnyAgeCausesAQuickPassThatAlsoReadsTheKeysBehindTheLastSlice() {
-		amongBlockedKeys(KeyPasses.SLICE + 100);
+	void hintOfAnyAgeCausesAQuickKeyScanThatAlsoReadsTheKeysBehindTheLastSlice() {
+		amongBlockedKeys(KeyScans.SLICE + 100);
 		pass(Duration.ofSeconds(1));
 		claim(5);
 		UUID behind = job("concurrency_key = '0', " + OLD);
@@ -337,7 +337,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void keyThatOpensBehindTheCurrentTurnGetsAnotherRound() {
+	void keyThatOpensBehindTheRoundRobinCursorGetsAnotherRound() {
 		limit(QueueSettings.DEFAULTS.inOrder());
 		blockKeys(OpenKeys.MIN_KEYS + 30);
 		IntStream.range(0, 3).forEach((i) -> claim(5));

@@ -53,7 +53,7 @@ class StoredOrderIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void batchRunsInTheOrderOfItsListWhenAKeyIsHeld(boolean byDelayedJob) {
+	void batchRunsInTheOrderOfItsListWhenAKeyHasAnOwner(boolean byDelayedJob) {
 		this.conductor.invoke("work", 0, (byDelayedJob) ? LATEST.delay(Duration.ofHours(1)) : LATEST);
 		drain(ORDERED);
 		this.conductor.invokeAll(List.of(new InvokeRequest("work", 1, PLAIN), new InvokeRequest("work", 2, LATEST),
@@ -62,7 +62,7 @@ class StoredOrderIntegrationTests {
 	}
 
 	@Test
-	void jobBehindAStartedOneHoldsItsPlace() {
+	void jobBehindAStartedOneKeepsItsPosition() {
 		this.conductor.invoke("work", 1, LATEST);
 		assertThat(claim(ORDERED)).containsExactly("1");
 		this.conductor.invoke("work", 2, LATEST);

@@ -112,7 +112,7 @@ class ClaimedAheadIntegrationTests {
 	}
 
 	@Test
-	void whatIsToldOfAJobWhoseClaimIsStillOnTheWayIsNotMissed() {
+	void requestAboutAJobWhoseClaimIsStillOnTheWayIsNotMissed() {
 		UUID job = database.queue().enqueue("work", "x", EnqueueOptions.defaults().queue("on-the-way"));
 		HandlerDefinition definition = HandlerDefinition.of("work", String.class, (payload, context) -> null);
 		Attempt attempt = Attempts.claim(database, "on-the-way", definition).get(0);
@@ -147,7 +147,7 @@ class ClaimedAheadIntegrationTests {
 	}
 
 	/**
-	 * The execution that holds the key, claimed by the node behind a job that blocks its
+	 * The execution that owns the key, claimed by the node behind a job that blocks its
 	 * slot.
 	 */
 	private UUID claimedAhead(Workhorse node, String queue) {

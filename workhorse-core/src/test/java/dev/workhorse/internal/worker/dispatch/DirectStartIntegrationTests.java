@@ -214,7 +214,7 @@ class DirectStartIntegrationTests {
 	}
 
 	@Test
-	void pauseThatTheNodeHasNotHeardOfHolds() {
+	void pauseThatTheNodeHasNotHeardOfStillApplies() {
 		start(10);
 		database.jobs().pause(this.queue, AUDIT);
 		UUID job = enqueue("a");
@@ -290,7 +290,7 @@ class DirectStartIntegrationTests {
 	}
 
 	@Test
-	void jobIsClaimedAnewIfItsCallerWasHeldUpForMuchOfTheLease() {
+	void jobIsClaimedAnewIfItsCallerWasDelayedForMuchOfTheLease() {
 		start(10);
 		this.onEnqueue = () -> this.nodes.advance(LEASE.dividedBy(2).plusSeconds(1));
 		UUID job = enqueue("a");

@@ -60,18 +60,18 @@ class DispatchedJobsIntegrationTests extends AbstractDispatcherTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void recallStopsOnlyJobsAheadWhoseClaimWasSentBeforeIt(boolean recalled) {
+	void revocationStopsOnlyJobsAheadWhoseClaimWasSentBeforeIt(boolean revoked) {
 		assertThat(FrozenClock.during(() -> {
 			Attempt attempt = attempt();
 			long sentAt = NodeClock.nanos();
 			NodeClock.advance(Duration.ofNanos(1));
-			if (recalled) {
-				this.dispatched.recall();
+			if (revoked) {
+				this.dispatched.revokeClaimsAhead();
 			}
 			this.dispatched.add(List.of(attempt), true, sentAt);
 			runNextTask(this.slots);
 			return attempt.stage().hasBegun();
-		})).isEqualTo(!recalled);
+		})).isEqualTo(!revoked);
 	}
 
 	@ParameterizedTest
@@ -154,7 +154,7 @@ class DispatchedJobsIntegrationTests extends AbstractDispatcherTests {
 		}));
 		dispatcher(1, this.slots);
 		Batch batch = new Batch(attempt(), new BatchBudget(1));
-		batch.offer(attempt());
+		batch.tryAdd(attempt());
 		this.dispatched.addBatches(List.of(batch), NodeClock.nanos());
 		NodeClock.advance(TOO_LONG);
 		this.dispatched.releaseStale();

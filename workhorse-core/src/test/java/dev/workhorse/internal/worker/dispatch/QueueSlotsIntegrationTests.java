@@ -20,11 +20,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 class QueueSlotsIntegrationTests extends AbstractDispatcherTests {
 
 	@Test
-	void singleStoreNeedsNoTurnAndHasItsOwnConcurrency() {
+	void singleStoreNeedsNoPermitAndHasItsOwnConcurrency() {
 		QueueSlots slots = slots(4);
 		QueueDispatcher only = dispatcher(2, slots);
 		assertThat(slots.size()).isEqualTo(2);
-		assertThat(slots.beginTurn(only)).isTrue();
+		assertThat(slots.tryAcquirePermit(only)).isTrue();
 		assertThat(this.timer.getQueue()).isEmpty();
 	}
 
@@ -42,11 +42,11 @@ class QueueSlotsIntegrationTests extends AbstractDispatcherTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void nextStoreIsWokenWhenATurnEndsOrExpires(boolean expires) {
+	void nextStoreIsWokenWhenAPermitIsReleasedOrExpires(boolean expires) {
 		QueueSlots slots = slots(4);
 		QueueDispatcher first = dispatcher(4, slots);
 		QueueDispatcher second = dispatcher(4, slots);
-		assertThat(slots.beginTurn(first)).isTrue();
+		assertThat(slots.tryAcquirePermit(first)).isTrue();
 		second.dispatchLocally("q", List.of("work"), ScanHint.ANYWHERE, (scanHint) -> this.told.add("passed on"));
 		step(second);
 		assertThat(isDue(second)).isFalse();
@@ -55,17 +55,17 @@ class QueueSlotsIntegrationTests extends AbstractDispatcherTests {
 			fireTimer();
 		}
 		else {
-			slots.endTurn(first, false);
+			slots.releasePermit(first, false);
 		}
 		assertThat(isDue(second)).isTrue();
-		assertThat(slots.beginTurn(second)).isTrue();
+		assertThat(slots.tryAcquirePermit(second)).isTrue();
 	}
 
 	@Test
 	void shareIsRoundedUpAndAStoreWhoseClaimHangsLosesIt() {
 		assertThat(FrozenClock.during(() -> {
 			QueueSlots slots = slots(5);
-			List.of(dispatcher(5, slots), dispatcher(5, slots)).forEach(slots::beginTurn);
+			List.of(dispatcher(5, slots), dispatcher(5, slots)).forEach(slots::tryAcquirePermit);
 			int shared = slots.share();
 			NodeClock.advance(Duration.ofSeconds(1));
 			return List.of(shared, slots.share());
@@ -73,7 +73,7 @@ class QueueSlotsIntegrationTests extends AbstractDispatcherTests {
 	}
 
 	@Test
-	void storeThatHoldsItsShareMissesItsTurn() {
+	void storeThatUsesItsShareGetsNoPermit() {
 		QueueSlots slots = slots(4);
 		QueueDispatcher busy = dispatcher(4, slots);
 		QueueDispatcher idle = dispatcher(4, slots);
@@ -81,12 +81,12 @@ class QueueSlotsIntegrationTests extends AbstractDispatcherTests {
 		step(busy);
 		step(idle);
 		slots.take(2);
-		slots.endTurn(busy, true);
-		slots.endTurn(idle, true);
+		slots.releasePermit(busy, true);
+		slots.releasePermit(idle, true);
 		assertThat(isDue(idle)).as("without a free slot").isFalse();
 		slots.release();
 		assertThat(isDue(idle)).isTrue();
-		assertThat(slots.beginTurn(busy)).isFalse();
+		assertThat(slots.tryAcquirePermit(busy)).isFalse();
 	}
 
 	@Test
@@ -95,7 +95,7 @@ class QueueSlotsIntegrationTests extends AbstractDispatcherTests {
 			jobs(4, "priority = 0");
 			QueueSlots slots = slots(4);
 			QueueDispatcher first = dispatcher(4, slots);
-			List.of(first, dispatcher(4, slots)).forEach(slots::beginTurn);
+			List.of(first, dispatcher(4, slots)).forEach(slots::tryAcquirePermit);
 			step(first);
 			return first.inFlight();
 		})).isEqualTo(2);
@@ -114,7 +114,7 @@ class QueueSlotsIntegrationTests extends AbstractDispatcherTests {
 
 	@ParameterizedTest
 	@CsvSource({ "2, 4, 3, true", "2, 2, 3, true", "0, 2, 3, false", "0, 4, 1, false" })
-	void storeAsksForAnotherTurnOnlyIfItLacksSlotsOfTheNode(int taken, int concurrency, int jobs, boolean asks) {
+	void storeAsksForAnotherPermitOnlyIfItLacksSlotsOfTheNode(int taken, int concurrency, int jobs, boolean asks) {
 		QueueSlots slots = slots(4);
 		dispatcher(1, slots);
 		QueueDispatcher store = dispatcher(concurrency, slots);
@@ -133,19 +133,19 @@ class QueueSlotsIntegrationTests extends AbstractDispatcherTests {
 		step(quick);
 		runNextTask(slots);
 		jobs(60, "priority = 0");
-		List.of(quick, dispatcher(100, slots)).forEach(slots::beginTurn);
+		List.of(quick, dispatcher(100, slots)).forEach(slots::tryAcquirePermit);
 		step(quick);
 		assertThat(this.database.count("job_run where state = 'running' and not ahead")).isEqualTo(61);
 	}
 
 	@Test
-	void storeThatStopsGivesUpItsTurnAndItsPlaceInLine() {
+	void storeThatStopsGivesUpItsPermitAndItsPlaceInLine() {
 		QueueSlots slots = slots(4);
 		List<QueueDispatcher> stores = Stream.generate(() -> dispatcher(4, slots)).limit(3).toList();
 		stores.forEach(this::step);
-		stores.forEach(slots::beginTurn);
+		stores.forEach(slots::tryAcquirePermit);
 		slots.leave(stores.get(1));
-		slots.endTurn(stores.get(1), true);
+		slots.releasePermit(stores.get(1), true);
 		slots.leave(stores.get(0));
 		assertThat(stores).extracting(AbstractDispatcherTests::isDue).containsExactly(false, false, true);
 	}
@@ -156,8 +156,8 @@ class QueueSlotsIntegrationTests extends AbstractDispatcherTests {
 		List<QueueDispatcher> stores = Stream.generate(() -> dispatcher(4, slots)).limit(3).toList();
 		stores.forEach(this::step);
 		slots.take(4);
-		slots.endTurn(stores.get(0), true);
-		assertThat(slots.beginTurn(stores.get(1))).isFalse();
+		slots.releasePermit(stores.get(0), true);
+		assertThat(slots.tryAcquirePermit(stores.get(1))).isFalse();
 		slots.replace(4);
 		slots.release();
 		assertThat(stores).extracting(AbstractDispatcherTests::isDue).containsExactly(true, false, false);

@@ -29,14 +29,14 @@ class BreakerTests {
 	private final List<String> stored = new ArrayList<>();
 
 	@Test
-	void opensOnceAtTheThresholdAndRecallsJobsAtOnce() {
-		AtomicInteger recalls = new AtomicInteger();
-		this.breaker.onClaimsAheadRevoked(recalls::incrementAndGet);
+	void opensOnceAtTheThresholdAndRevokesClaimsAheadAtOnce() {
+		AtomicInteger revocations = new AtomicInteger();
+		this.breaker.onClaimsAheadRevoked(revocations::incrementAndGet);
 		fail(1);
-		assertThat(recalls).hasValue(0);
+		assertThat(revocations).hasValue(0);
 		assertThat(openings()).isEmpty();
 		fail(1);
-		assertThat(recalls).hasValue(1);
+		assertThat(revocations).hasValue(1);
 		assertThat(openings()).containsExactly("2 failures in a row, the last with Timeout");
 		fail(1);
 		assertThat(openings()).hasSize(1);

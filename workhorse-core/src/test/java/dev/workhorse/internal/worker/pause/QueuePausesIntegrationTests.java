@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Whom {@link QueuePauses} wakes and recalls.
+ * Tests whom {@link QueuePauses} wakes, and when it revokes claims ahead.
  */
 class QueuePausesIntegrationTests extends AbstractPartsTests {
 
@@ -35,12 +35,12 @@ class QueuePausesIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void jobsAreRecalledOnceWhenAPauseIsFirstSeen() {
-		AtomicInteger recalls = recalls();
+	void claimsAheadAreRevokedOnceWhenAPauseIsFirstSeen() {
+		AtomicInteger revocations = countRevocations();
 		pause("until = ?", at(9));
 		check(true);
 		check(true);
-		assertThat(recalls).hasValue(1);
+		assertThat(revocations).hasValue(1);
 	}
 
 	@Test
@@ -62,14 +62,14 @@ class QueuePausesIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void pauseAndOpeningRecallJobsAndTellTheOtherNodes() {
-		AtomicInteger recalls = recalls();
+	void pauseAndOpeningRevokeClaimsAheadAndTellTheOtherNodes() {
+		AtomicInteger revocations = countRevocations();
 		this.pauses.pause("q", MINUTE, "work", job());
-		assertThat(recalls).hasValue(1);
+		assertThat(revocations).hasValue(1);
 		IntStream.range(0, THRESHOLD).forEach((i) -> countFailure());
 		this.pauses.storeOpening("q");
 		this.pauses.probeSucceeded("q", running(), new Phase("work", 0));
-		assertThat(recalls).hasValue(3);
+		assertThat(revocations).hasValue(3);
 		assertThat(this.told).containsExactly("pause change", "pause change", "pause change");
 	}
 
@@ -80,10 +80,10 @@ class QueuePausesIntegrationTests extends AbstractPartsTests {
 		})).isNull();
 	}
 
-	private AtomicInteger recalls() {
-		AtomicInteger recalls = new AtomicInteger();
-		this.pauses.breaker("q").onClaimsAheadRevoked(recalls::incrementAndGet);
-		return recalls;
+	private AtomicInteger countRevocations() {
+		AtomicInteger revocations = new AtomicInteger();
+		this.pauses.breaker("q").onClaimsAheadRevoked(revocations::incrementAndGet);
+		return revocations;
 	}
 
 	private List<String> check(boolean anyStored) {

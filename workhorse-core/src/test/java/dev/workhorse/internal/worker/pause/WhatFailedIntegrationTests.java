@@ -202,7 +202,7 @@ class WhatFailedIntegrationTests {
 	}
 
 	@Test
-	void failedJobProbesInItsTurnAlthoughNewerJobsAreReady() {
+	void failedJobProbesAsPlannedAlthoughNewerJobsAreReady() {
 		this.strict = true;
 		handle((payload, job) -> callProvider());
 		enqueue("work", THRESHOLD + 1, 1);

@@ -57,7 +57,7 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 	}
 
 	@Test
-	void sweepUnderAnOldSnapshotPollsEvenIfNoPollIsDue() {
+	void fullScanUnderAnOldSnapshotPollsEvenIfNoPollIsDue() {
 		assertThat(promoteUnderAnOldSnapshot(false).progress().polled()).isTrue();
 		assertThat(this.snapshot.exists()).as("after the count").isFalse();
 		assertThat(promoteUnderAnOldSnapshot(false).progress().polled()).isFalse();
@@ -130,7 +130,7 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 	}
 
 	@Test
-	void recallAndSupersededJobsWakeIt() {
+	void revocationsAndSupersededJobsWakeIt() {
 		step(start(this.promoter));
 		assertThat(isDue(this.promoter)).isFalse();
 		this.promoter.onClaimsAheadRevoked();

@@ -7,16 +7,23 @@ import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.worker.scan.OldSnapshot;
 
 /**
- * Goes over all keys of a queue that have ready jobs, a slice with each claim. A
- * requested pass is quick. Otherwise it reads about one slice a second, and none under an
- * old snapshot, where sweeps request passes.
+ * Scans all concurrency keys of a queue that have ready jobs, one slice with each claim.
+ * A requested scan reads its slices in quick succession. Otherwise, about one slice is
+ * read each second. Under an old snapshot, only requested scans run, and each full scan
+ * of the queue requests one.
  */
-final class KeyPasses {
+final class KeyScans {
 
-	/** Decides how soon it finds a key that has opened without any news. */
+	/**
+	 * The keys per slice. Decides how soon a key is found that became open without a
+	 * hint.
+	 */
 	static final int SLICE = 2_500;
 
-	/** For each key of a slice, so that requests cannot keep the database busy. */
+	/**
+	 * The pause after a slice, per key, so that requested scans cannot keep the database
+	 * busy.
+	 */
 	private static final Duration PAUSE = Duration.ofNanos(100_000);
 
 	/**
@@ -24,16 +31,18 @@ final class KeyPasses {
 	 */
 	private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(500);
 
-	/** More than the usual poll interval, so that it needs no claim of its own. */
+	/**
+	 * More than the usual poll interval, so that a slice rarely needs a claim of its own.
+	 */
 	private static final Duration LONGEST_INTERVAL = Duration.ofMillis(1_100);
 
 	private final OldSnapshot snapshot;
 
 	private int afterRank = Short.MIN_VALUE;
 
-	private String afterKey = Turn.BEFORE_ALL_KEYS;
+	private String afterKey = RoundRobinCursor.BEFORE_ALL_KEYS;
 
-	/** How often it must still reach the end to have answered all requests. */
+	/** How many more times the scan must reach the last key to satisfy all requests. */
 	private int requestedEnds;
 
 	private long slicedAt = NodeClock.nanos();
@@ -42,13 +51,14 @@ final class KeyPasses {
 
 	private boolean slicing;
 
-	KeyPasses(OldSnapshot snapshot) {
+	KeyScans(OldSnapshot snapshot) {
 		this.snapshot = snapshot;
 	}
 
 	/**
-	 * Let it read every key from now on. A pass that is under way goes on, or frequent
-	 * requests would keep it from the last keys.
+	 * Request that every key is read once more. A scan that is under way continues
+	 * instead of restarting, or frequent requests would keep it from ever reaching the
+	 * last keys.
 	 */
 	void request() {
 		this.requestedEnds = (isAtStart()) ? 1 : 2;
@@ -56,7 +66,7 @@ final class KeyPasses {
 
 	void reset() {
 		this.afterRank = Short.MIN_VALUE;
-		this.afterKey = Turn.BEFORE_ALL_KEYS;
+		this.afterKey = RoundRobinCursor.BEFORE_ALL_KEYS;
 		this.requestedEnds = 0;
 		this.lastSize = 0;
 	}
@@ -75,7 +85,7 @@ final class KeyPasses {
 
 	/**
 	 * Move past the slice that a claim has read.
-	 * @return whether it was a whole pass
+	 * @return whether this one slice covered all keys
 	 */
 	boolean end(Slice slice) {
 		if (!this.slicing) {
@@ -86,7 +96,7 @@ final class KeyPasses {
 		this.lastSize = slice.size();
 		if (slice.size() < SLICE) {
 			this.afterRank = Short.MIN_VALUE;
-			this.afterKey = Turn.BEFORE_ALL_KEYS;
+			this.afterKey = RoundRobinCursor.BEFORE_ALL_KEYS;
 			this.requestedEnds = Math.max(0, this.requestedEnds - 1);
 		}
 		else {

@@ -1,0 +1,141 @@
+package dev.workhorse.internal.worker.scan;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.Function;
+
+import dev.workhorse.internal.loop.NodeClock;
+
+/**
+ * Decides how far back a repeated scan of a time-ordered index begins. A full scan begins
+ * at the start of the index. Without an {@link OldSnapshot}, nearly every scan is a full
+ * scan. Any other scan overlaps the previous one, so that it finds rows that were
+ * committed shortly after their timestamp. Once a second the overlap is longer, and
+ * occasional full scans find the remaining rows.
+ */
+public final class ScanOverlap {
+
+	/** Where a full scan begins. */
+	public static final Instant START = Instant.MIN;
+
+	/** The time between two scans with a long overlap. */
+	public static final Duration LONG_INTERVAL = Duration.ofSeconds(1);
+
+	private static final Duration SHORT_OVERLAP = Duration.ofMillis(250);
+
+	private static final Duration LONG_OVERLAP = Duration.ofSeconds(10);
+
+	/**
+	 * The interval between full scans is divided by this number when one is requested.
+	 */
+	private static final int REQUESTED_FULL_SCANS = 10;
+
+	private final OldSnapshot snapshot;
+
+	/** Where the next scan begins at the latest. */
+	private Instant next = START;
+
+	private Instant nextLong = START;
+
+	private long longAt = NodeClock.nanos();
+
+	private long fullScanAt = NodeClock.nanos();
+
+	private boolean fullScanRequested;
+
+	public ScanOverlap(OldSnapshot snapshot) {
+		this.snapshot = snapshot;
+	}
+
+	/**
+	 * Run a scan. If it fails, the next scan begins at least as far back.
+	 * @param scan is given the time from which to read
+	 */
+	public <T> T scan(Function<Instant, T> scan) {
+		Instant since = begin(Duration.ZERO);
+		try {
+			return scan.apply(since);
+		}
+		catch (RuntimeException ex) {
+			moveBack(since);
+			throw ex;
+		}
+	}
+
+	/**
+	 * Begin a scan.
+	 * @param minFullScanInterval how long the caller can do without a full scan, even without an
+	 * old snapshot
+	 * @return the time from which it must read
+	 */
+	public synchronized Instant begin(Duration minFullScanInterval) {
+		long nanos = NodeClock.nanos();
+		Instant now = this.snapshot.now();
+		long interval = (this.fullScanRequested) ? requestedInterval()
+				: Math.max(minFullScanInterval.toNanos(), this.snapshot.fullScanInterval().toNanos());
+		if (nanos - this.fullScanAt >= interval) {
+			moveBack(START);
+			this.fullScanAt = nanos;
+			this.fullScanRequested = false;
+		}
+		if (this.next.equals(START) || nanos - this.longAt >= LONG_INTERVAL.toNanos()) {
+			moveBack(this.nextLong);
+			this.nextLong = now.minus(LONG_OVERLAP);
+			this.longAt = nanos;
+		}
+		// the clock may have been set back
+		moveBack(now.minus(SHORT_OVERLAP));
+		Instant since = this.next;
+		this.next = now.minus(SHORT_OVERLAP);
+		return since;
+	}
+
+	/**
+	 * Let the next scan begin no later than a row that is known to be there.
+	 */
+	public synchronized void moveBack(Instant time) {
+		if (time.isBefore(this.next)) {
+			this.next = time;
+		}
+	}
+
+	/**
+	 * Make sure that a scan finds a row that has just been committed. The next scan
+	 * reaches back far enough if the row is recent; otherwise an early full scan is
+	 * requested.
+	 * @param age the maximum age of the row's timestamp
+	 */
+	public synchronized void expect(Duration age) {
+		if (age.compareTo(LONG_OVERLAP) > 0) {
+			requestFullScan();
+		}
+		else {
+			moveBack(this.snapshot.now().minus(age).minus(SHORT_OVERLAP));
+		}
+	}
+
+	public synchronized void requestFullScan() {
+		this.fullScanRequested = true;
+	}
+
+	/**
+	 * Shorten a wait, so that it ends when a requested full scan is due.
+	 */
+	public synchronized Duration shortenWait(Duration wait) {
+		Duration untilFullScan = Duration.ofNanos(Math.max(0, this.fullScanAt + requestedInterval() - NodeClock.nanos()));
+		return (this.fullScanRequested && this.snapshot.exists() && untilFullScan.compareTo(wait) < 0) ? untilFullScan : wait;
+	}
+
+	private long requestedInterval() {
+		return this.snapshot.fullScanInterval().toNanos() / REQUESTED_FULL_SCANS;
+	}
+
+	/**
+	 * Format a time as an SQL parameter. Times before 1970 become {@code -infinity}: no
+	 * job is due that early, and PostgreSQL cannot parse all of them as Java prints them.
+	 */
+	public static String text(Instant since) {
+		return (since.isBefore(Instant.EPOCH)) ? "-infinity" : since.toString();
+	}
+
+}
