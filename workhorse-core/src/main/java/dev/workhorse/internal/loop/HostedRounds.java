@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the rounds of a {@link Loop} on the threads of a {@link LoopHost}, one round at a
- * time. Each round schedules the next one. The loop's monitor guards all fields, so callers
- * must be synchronized on the loop, except for {@link #awaitEnd}.
+ * time. Each round schedules the next one. The loop's monitor guards all fields, so
+ * callers must be synchronized on the loop, except for {@link #awaitEnd}.
  */
 final class HostedRounds {
 

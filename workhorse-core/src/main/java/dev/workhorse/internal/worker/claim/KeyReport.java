@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param untilExpiry how long until a start stops counting
  * @param slice the slice that it has read
  */
-record KeyReport(@Nullable List<String> keys, List<Integer> ranks, boolean missedJobs, boolean rateBlocksKey, Instant at,
-		Duration untilExpiry, Slice slice) {
+record KeyReport(@Nullable List<String> keys, List<Integer> ranks, boolean missedJobs, boolean rateBlocksKey,
+		Instant at, Duration untilExpiry, Slice slice) {
 
 	static KeyReport of(JsonNode json) {
 		Instant at = time(json.path("at"));

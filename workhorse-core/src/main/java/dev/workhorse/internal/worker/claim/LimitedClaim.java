@@ -37,14 +37,15 @@ record LimitedClaim(Claim claim, int capacity, RoundRobinCursor stop, boolean st
 		return jobs().size() == this.capacity;
 	}
 
-	static LimitedClaim read(ResultSet rows, String queue, QueueSettings settings, RoundRobinCursor start) throws SQLException {
+	static LimitedClaim read(ResultSet rows, String queue, QueueSettings settings, RoundRobinCursor start)
+			throws SQLException {
 		if (!rows.next()) {
 			// the queue is paused
 			return new LimitedClaim(Claim.NOTHING, 0, start, false, false, null, new Progress(null, null));
 		}
 		String key = rows.getString("at_key");
-		RoundRobinCursor stop = (key != null) ? new RoundRobinCursor(start.firstKey(), rows.getInt("at_rank"), rows.getInt("at_round"), key)
-				: start;
+		RoundRobinCursor stop = (key != null)
+				? new RoundRobinCursor(start.firstKey(), rows.getInt("at_rank"), rows.getInt("at_round"), key) : start;
 		long rateFree = rows.getLong("rate_free_ms");
 		Duration untilRateAllows = (rows.wasNull()) ? null : Duration.ofMillis(rateFree);
 		int capacity = rows.getInt("capacity");
@@ -68,7 +69,8 @@ record LimitedClaim(Claim claim, int capacity, RoundRobinCursor stop, boolean st
 	/**
 	 * The facts of a claim that let later ones read less.
 	 *
-	 * @param earliestStart the earliest start of the running jobs, {@code null} if it did not count them
+	 * @param earliestStart the earliest start of the running jobs, {@code null} if it did
+	 * not count them
 	 * @param openKeys what it has found of the open keys, {@code null} if it did not look
 	 */
 	record Progress(@Nullable Instant earliestStart, @Nullable KeyReport openKeys) {

@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import dev.workhorse.internal.worker.scan.ScanOverlap;
 
 /**
- * Where the claims of one queue begin between two full scans: at a cursor for each priority
- * that this node has claimed. Other priorities are read from their start, so a job of a
- * new priority is found at once. Used by the dispatcher's thread only.
+ * Where the claims of one queue begin between two full scans: at a cursor for each
+ * priority that this node has claimed. Other priorities are read from their start, so a
+ * job of a new priority is found at once. Used by the dispatcher's thread only.
  */
 final class QueueCursors {
 
@@ -31,7 +31,10 @@ final class QueueCursors {
 		this.cursors
 			.replaceAll((rank, cursor) -> (cursor.runAt().isBefore(since)) ? cursor : ClaimCursor.before(rank, since));
 		List<ClaimCursor> after = new ArrayList<>(ClaimRequest.FROM_START);
-		this.cursors.values().stream().filter((cursor) -> !cursor.runAt().equals(ScanOverlap.START)).forEach(after::add);
+		this.cursors.values()
+			.stream()
+			.filter((cursor) -> !cursor.runAt().equals(ScanOverlap.START))
+			.forEach(after::add);
 		return after;
 	}
 

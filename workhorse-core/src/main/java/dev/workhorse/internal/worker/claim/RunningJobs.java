@@ -42,7 +42,8 @@ final class RunningJobs {
 
 	/**
 	 * End a claim.
-	 * @param earliestStart the earliest start of the jobs that it counted, {@code null} if it did not count
+	 * @param earliestStart the earliest start of the jobs that it counted, {@code null}
+	 * if it did not count
 	 */
 	void end(@Nullable Instant earliestStart) {
 		if (earliestStart != null) {

@@ -6,7 +6,8 @@
  * {@code crashes} stop counting after a step, since a workflow may outlive many nodes.
  * Limits also count the rows of {@code lingering_handler}, which are inserted by the
  * transaction that ends an attempt whose handler still runs. Only the first job of an
- * ordered key can be claimed, whatever its state, so order does not depend on the promoter.
+ * ordered key can be claimed, whatever its state, so order does not depend on the
+ * promoter.
  * <p>
  * {@code Shortcuts} only choose where a claim of a limited queue looks. Limits and order
  * are decided under the locks, so a shortcut can delay a job but never start a wrong one.

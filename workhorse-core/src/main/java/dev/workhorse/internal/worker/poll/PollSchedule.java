@@ -67,7 +67,8 @@ final class PollSchedule {
 
 	/**
 	 * How long to wait for the next poll.
-	 * @param nextOccurrence how long until a recurring job is due; an idle store polls by then
+	 * @param nextOccurrence how long until a recurring job is due; an idle store polls by
+	 * then
 	 */
 	Duration untilPoll(@Nullable Duration nextOccurrence) {
 		Duration regular = Duration.ofNanos(Math.max(0, this.nextPoll - NodeClock.nanos()));

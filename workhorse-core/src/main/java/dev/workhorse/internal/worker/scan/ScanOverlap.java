@@ -64,8 +64,8 @@ public final class ScanOverlap {
 
 	/**
 	 * Begin a scan.
-	 * @param minFullScanInterval how long the caller can do without a full scan, even without an
-	 * old snapshot
+	 * @param minFullScanInterval how long the caller can do without a full scan, even
+	 * without an old snapshot
 	 * @return the time from which it must read
 	 */
 	public synchronized Instant begin(Duration minFullScanInterval) {
@@ -122,8 +122,10 @@ public final class ScanOverlap {
 	 * Shorten a wait, so that it ends when a requested full scan is due.
 	 */
 	public synchronized Duration shortenWait(Duration wait) {
-		Duration untilFullScan = Duration.ofNanos(Math.max(0, this.fullScanAt + requestedInterval() - NodeClock.nanos()));
-		return (this.fullScanRequested && this.snapshot.exists() && untilFullScan.compareTo(wait) < 0) ? untilFullScan : wait;
+		Duration untilFullScan = Duration
+			.ofNanos(Math.max(0, this.fullScanAt + requestedInterval() - NodeClock.nanos()));
+		return (this.fullScanRequested && this.snapshot.exists() && untilFullScan.compareTo(wait) < 0) ? untilFullScan
+				: wait;
 	}
 
 	private long requestedInterval() {

@@ -26,7 +26,8 @@ class SearchKeysIntegrationTests extends AbstractStatementTests {
 		started("q", "open", -1, 0, 1);
 		started("q", "used", -1, 0, 2);
 		KeyReport others = search("keys: [`open`, `full`, `elsewhere`, `foreign`, `empty`]");
-		assertThat(others).extracting(KeyReport::keys, KeyReport::rateBlocksKey).containsExactly(List.of("open"), false);
+		assertThat(others).extracting(KeyReport::keys, KeyReport::rateBlocksKey)
+			.containsExactly(List.of("open"), false);
 		assertThat(search("keys: [`used`]")).extracting(KeyReport::keys, KeyReport::rateBlocksKey)
 			.containsExactly(List.of(), true);
 	}
