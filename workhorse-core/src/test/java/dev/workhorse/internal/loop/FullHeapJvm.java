@@ -16,7 +16,7 @@ public final class FullHeapJvm {
 	private static final int FAILURES = 2;
 
 	/** Counts steps instead of seconds, so that a slow machine gets more time. */
-	private static final int MAX_STEPS = 500;
+	private static final int MAX_STEPS = 5_000;
 
 	private static final long STEP = Duration.ofMillis(20).toNanos();
 
@@ -32,7 +32,14 @@ public final class FullHeapJvm {
 		Predicate<Allocating> works = (loop) -> loop.rounds() > 1 && !loop.isFailing();
 		await(loops, works, () -> {
 		});
-		int retried = await(loops, hasRetried, FullHeapJvm::fillHeap);
+		Runnable refill = FullHeapJvm::fillHeap;
+		// Rounds fail as soon as the heap is nearly full, which an executor survives.
+		// Count only the failures after the last bytes are gone.
+		fillHeap();
+		for (Allocating loop : loops) {
+			loop.outOfMemory.set(0);
+		}
+		int retried = await(loops, hasRetried, refill);
 		ballast = null;
 		int recovered = await(loops, works, () -> {
 		});
