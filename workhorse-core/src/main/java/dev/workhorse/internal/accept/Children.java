@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.UUID;
 
 import dev.workhorse.handler.ChildOptions;
-import dev.workhorse.internal.accept.Acceptance.Door;
+import dev.workhorse.internal.accept.Acceptance.EntryPoint;
 import dev.workhorse.internal.json.CallMemory;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.sql.SqlStatement;
@@ -30,13 +30,13 @@ public final class Children {
 
 	private final Acceptance acceptance;
 
-	private final Door door;
+	private final EntryPoint entryPoint;
 
 	public Children(CallerTransaction transaction, RequestReader reader, Acceptance acceptance, Listeners listeners) {
 		this.transaction = transaction;
 		this.reader = reader;
 		this.acceptance = acceptance;
-		this.door = new Door(Decision::outcome, (decided) -> {
+		this.entryPoint = new EntryPoint(Decision::outcome, (decided) -> {
 			// a handler that is run again asks for the same children again
 			if (decided.outcome() == RequestOutcome.ACCEPTED) {
 				listeners.tell((listener) -> listener.onEnqueue(decided));
@@ -55,7 +55,7 @@ public final class Children {
 
 	private List<Decision> accept(Child child) {
 		JobRequest request = this.reader.read(child.type(), child.payload(), child.options().given());
-		return this.acceptance.accept(List.of(request), this.door, (requests) -> {
+		return this.acceptance.accept(List.of(request), this.entryPoint, (requests) -> {
 			MapSqlParameterSource values = RequestColumn.parameters(requests.get(0))
 				.addValue("parent_id", child.parentId())
 				.addValue("fence", child.fence())

@@ -46,7 +46,7 @@ final class GroupReader {
 					"at most %,d (for more, run a job after several groups)".formatted(Bounds.MAX_MEMBERS),
 					"%,d".formatted(members.size()));
 		}
-		boolean compared = callback.options().key(callback.type(), callback.payload()) != null;
+		boolean callbackHasKey = callback.options().key(callback.type(), callback.payload()) != null;
 		SetDigest digest = new SetDigest();
 		List<JobRequest> requests = new ArrayList<>(members.size() + 1);
 		for (EnqueueRequest member : members) {
@@ -55,10 +55,10 @@ final class GroupReader {
 					(options) -> this.sharedOptions.computeIfAbsent(options.json(), (json) -> options));
 			requests.add(request);
 			this.size.add(request.definition().payload());
-			if (this.size.mustLookAhead()) {
+			if (this.size.shouldMeasureRest()) {
 				this.size.checkRest(payloads(members, requests.size()));
 			}
-			if (isDistinct(name, request) && compared) {
+			if (isDistinct(name, request) && callbackHasKey) {
 				digest.add(identity(member, request));
 			}
 		}
@@ -116,7 +116,7 @@ final class GroupReader {
 					"in the mode its key has earlier in the group (%s)".formatted(earlier.mode().label()),
 					member.mode().label());
 		}
-		return earlier == null || member.repeat(earlier, earlier.id()).refusal() != null;
+		return earlier == null || member.decideAsRepeatOf(earlier, earlier.id()).refusal() != null;
 	}
 
 	private String identity(EnqueueRequest member, JobRequest request) {

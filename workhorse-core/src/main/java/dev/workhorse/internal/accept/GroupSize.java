@@ -38,7 +38,7 @@ final class GroupSize {
 	 * Whether to measure the other members before keeping them. The caller's own copy of
 	 * such a group may leave no room to reach the bound.
 	 */
-	boolean mustLookAhead() {
+	boolean shouldMeasureRest() {
 		return !this.restChecked && this.heapBytes - this.bytes > HeapShare.GROUP_IN_HEAP / 8;
 	}
 

@@ -3,7 +3,7 @@ package dev.workhorse.internal.accept;
 import java.util.List;
 import java.util.UUID;
 
-import dev.workhorse.internal.accept.Acceptance.Door;
+import dev.workhorse.internal.accept.Acceptance.EntryPoint;
 import dev.workhorse.internal.job.JobDefinition;
 import dev.workhorse.internal.observation.Listeners;
 
@@ -17,12 +17,13 @@ public final class Occurrences {
 
 	private final Acceptance acceptance;
 
-	private final Door door;
+	private final EntryPoint entryPoint;
 
 	public Occurrences(RequestReader reader, Acceptance acceptance, Listeners listeners) {
 		this.reader = reader;
 		this.acceptance = acceptance;
-		this.door = new Door(Decision::outcome, (decided) -> listeners.tell((listener) -> listener.onEnqueue(decided)));
+		this.entryPoint = new EntryPoint(Decision::outcome,
+				(decided) -> listeners.tell((listener) -> listener.onEnqueue(decided)));
 	}
 
 	/**
@@ -33,7 +34,7 @@ public final class Occurrences {
 		List<JobRequest> requests = occurrences.stream()
 			.map((occurrence) -> this.reader.read(occurrence.job(), occurrence.text()))
 			.toList();
-		return this.acceptance.acceptAll(requests, this.door).stream().map(Decision::jobId).toList();
+		return this.acceptance.acceptAll(requests, this.entryPoint).stream().map(Decision::jobId).toList();
 	}
 
 	/**

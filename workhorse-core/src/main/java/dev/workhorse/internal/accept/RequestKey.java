@@ -61,7 +61,7 @@ record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, 
 	/**
 	 * The same key for a request that replaces an earlier request of the same batch.
 	 */
-	RequestKey after(RequestKey earlier) {
+	RequestKey mergedWith(RequestKey earlier) {
 		Timing timing = (this.timing.preserve()) ? earlier.timing : this.timing;
 		// They share one job, so it follows up if either asks for that.
 		return new RequestKey(this.digest, this.mode, this.key, timing, this.followUp || earlier.followUp);
@@ -92,7 +92,7 @@ record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, 
 		/**
 		 * How long the key is held if no other request comes.
 		 */
-		@Nullable Long holdMillis() {
+		@Nullable Long reservedMillis() {
 			return (this.windowMillis != null && this.maxDelayMillis != null)
 					? (Long) Math.min(this.windowMillis, this.maxDelayMillis) : this.windowMillis;
 		}

@@ -24,20 +24,20 @@ final class ActivityReader {
 	 */
 	static final String LONGEST_WAIT = "attempt.longest-wait";
 
-	private final Curves total = new Curves();
+	private final TimeSeries total = new TimeSeries();
 
-	private final Map<String, Curves> queues = new TreeMap<>();
+	private final Map<String, TimeSeries> queues = new TreeMap<>();
 
 	private final Map<String, Map<String, Long>> requests = new TreeMap<>();
 
 	void add(int minute, String queue, String kind, long count) {
 		String[] parts = kind.split("\\.", -1);
-		for (Curves curves : List.of(this.total, this.queues.computeIfAbsent(queue, (name) -> new Curves()))) {
+		for (TimeSeries series : List.of(this.total, this.queues.computeIfAbsent(queue, (name) -> new TimeSeries()))) {
 			if (kind.equals(LONGEST_WAIT)) {
-				curves.longestWaits[minute] = Math.max(curves.longestWaits[minute], count);
+				series.longestWaits[minute] = Math.max(series.longestWaits[minute], count);
 			}
 			else {
-				curves.add(minute, parts, count);
+				series.add(minute, parts, count);
 			}
 		}
 		if (parts[0].equals("request")) {
@@ -47,16 +47,16 @@ final class ActivityReader {
 
 	JobActivity since(Instant from) {
 		Map<String, Minutes> byQueue = new TreeMap<>();
-		this.queues.forEach((queue, curves) -> byQueue.put(queue, curves.minutes()));
+		this.queues.forEach((queue, series) -> byQueue.put(queue, series.minutes()));
 		return new JobActivity(from, this.total.minutes(), byQueue, this.requests);
 	}
 
 	/**
 	 * The counts of one queue, or of all.
 	 */
-	private static final class Curves {
+	private static final class TimeSeries {
 
-		private final Map<String, long[]> lines = new TreeMap<>();
+		private final Map<String, long[]> countsByName = new TreeMap<>();
 
 		/** The jobs that started within a number of milliseconds. */
 		private final Map<Long, long[]> waits = new TreeMap<>();
@@ -68,31 +68,32 @@ final class ActivityReader {
 				case "request" -> {
 					RequestEffect effect = RequestEffect.of(kind[2]);
 					if (effect != RequestEffect.REFUSED) {
-						line(this.lines, (effect == RequestEffect.ACCEPTED) ? "accepted" : "repeated")[minute] += count;
+						countsOf(this.countsByName,
+								(effect == RequestEffect.ACCEPTED) ? "accepted" : "repeated")[minute] += count;
 					}
 				}
-				case "attempt" -> line(this.lines, kind[1])[minute] += count;
-				default -> line(this.waits, Long.valueOf(kind[1]))[minute] += count;
+				case "attempt" -> countsOf(this.countsByName, kind[1])[minute] += count;
+				default -> countsOf(this.waits, Long.valueOf(kind[1]))[minute] += count;
 			}
 		}
 
-		private static <K> long[] line(Map<K, long[]> lines, K name) {
-			return lines.computeIfAbsent(name, (unknown) -> new long[JobActivity.MINUTES + 1]);
+		private static <K> long[] countsOf(Map<K, long[]> countsByName, K name) {
+			return countsByName.computeIfAbsent(name, (unknown) -> new long[JobActivity.MINUTES + 1]);
 		}
 
 		Minutes minutes() {
 			return new Minutes(list("accepted"), list("repeated"), list("succeeded"), list("failed"),
-					IntStream.rangeClosed(0, JobActivity.MINUTES).mapToObj(this::waited).toList());
+					IntStream.rangeClosed(0, JobActivity.MINUTES).mapToObj(this::waitPercentile95).toList());
 		}
 
 		private List<Long> list(String name) {
-			return LongStream.of(line(this.lines, name)).boxed().toList();
+			return LongStream.of(countsOf(this.countsByName, name)).boxed().toList();
 		}
 
 		/**
 		 * The time within which 95 of 100 have started.
 		 */
-		private @Nullable Long waited(int minute) {
+		private @Nullable Long waitPercentile95(int minute) {
 			long all = this.waits.values().stream().mapToLong((counts) -> counts[minute]).sum();
 			long seen = 0;
 			for (Map.Entry<Long, long[]> wait : this.waits.entrySet()) {

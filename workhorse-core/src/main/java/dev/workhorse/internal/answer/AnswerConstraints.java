@@ -41,7 +41,7 @@ final class AnswerConstraints {
 			.limit(MAX_LISTED)
 			.map((each) -> new Problem(this.paths.ofProperty(type, each.path()), each.error()))
 			.toList();
-		String text = listed(first, Problem::forEverybody, violations.count());
+		String text = listed(first, Problem::withoutAnswerData, violations.count());
 		String full = listed(first, Problem::full, violations.count());
 		return new DiscardReason("got an invalid answer: " + text, (full.equals(text)) ? null : full);
 	}
@@ -61,7 +61,7 @@ final class AnswerConstraints {
 			return "'%s' %s".formatted(this.field, message(this.error));
 		}
 
-		String forEverybody() {
+		String withoutAnswerData() {
 			return (DeclaredMessages.isDeclared(this.error, message(this.error))) ? full()
 					: "'%s' violates %s".formatted(this.field, this.error.getCode());
 		}

@@ -54,16 +54,16 @@ final class ScalarSchemas {
 			return typed("string");
 		}
 		if (type == Boolean.class) {
-			return (rewritten("true", type).isBoolean()) ? typed("boolean") : null;
+			return (roundTrip("true", type).isBoolean()) ? typed("boolean") : null;
 		}
 		if (DECIMALS.contains(type)) {
-			return (rewritten("1.5", type).isNumber()) ? typed("number") : null;
+			return (roundTrip("1.5", type).isNumber()) ? typed("number") : null;
 		}
 		if (type == BigInteger.class || MAX_INTEGERS.containsKey(type)) {
-			return (rewritten("1", type).isNumber()) ? integer(MAX_INTEGERS.get(type)) : null;
+			return (roundTrip("1", type).isNumber()) ? integer(MAX_INTEGERS.get(type)) : null;
 		}
 		return TextFormat.of(type)
-			.filter((format) -> format.accepts(rewritten('"' + format.example() + '"', type).asText()))
+			.filter((format) -> format.accepts(roundTrip('"' + format.example() + '"', type).asText()))
 			.map(ScalarSchemas::text)
 			.orElse(null);
 	}
@@ -114,7 +114,7 @@ final class ScalarSchemas {
 		}
 	}
 
-	private JsonNode rewritten(String example, Class<?> type) {
+	private JsonNode roundTrip(String example, Class<?> type) {
 		return AnswerSchema.parse(this.codec.write(this.codec.readStrictly(example, type)));
 	}
 

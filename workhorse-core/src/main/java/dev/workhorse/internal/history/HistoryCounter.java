@@ -8,15 +8,15 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
+import dev.workhorse.internal.observation.AttemptFailureListener;
 import dev.workhorse.internal.observation.RequestEffect;
-import dev.workhorse.internal.observation.SetbackListener;
 import dev.workhorse.observation.AttemptOutcome;
 import dev.workhorse.observation.DependentOutcome;
 
 /**
  * Counts by job type what happens on this node, in memory.
  */
-public final class HistoryCounter implements SetbackListener {
+public final class HistoryCounter implements AttemptFailureListener {
 
 	/** Further types are counted as {@link #UNNAMED}. */
 	static final int MAX_TYPES = 1_000;

@@ -28,7 +28,7 @@ public final class BoundedJson extends Writer {
 
 	private long remaining;
 
-	private @Nullable TransientDataAccessResourceException noMemory;
+	private @Nullable TransientDataAccessResourceException memoryFailure;
 
 	private BoundedJson(int maxBytes) {
 		this.remaining = (long) maxBytes + MARGIN;
@@ -66,8 +66,8 @@ public final class BoundedJson extends Writer {
 	}
 
 	private void refuseOverflow(String field, int maxBytes) {
-		if (this.noMemory != null) {
-			throw this.noMemory;
+		if (this.memoryFailure != null) {
+			throw this.memoryFailure;
 		}
 		if (this.remaining < 0) {
 			throw new InvalidRequestException(field, "at most %,d bytes of JSON".formatted(maxBytes),
@@ -96,7 +96,7 @@ public final class BoundedJson extends Writer {
 			CallMemory.add(length);
 		}
 		catch (TransientDataAccessResourceException ex) {
-			this.noMemory = ex;
+			this.memoryFailure = ex;
 			throw new IOException("No memory for the JSON", ex);
 		}
 	}

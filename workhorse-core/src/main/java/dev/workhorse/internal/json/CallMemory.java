@@ -22,12 +22,12 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 public final class CallMemory {
 
 	/** Characters that a call may write before it reserves them. */
-	private static final int UNRESERVED = 64 * 1024;
+	private static final int MAX_UNRESERVED_CHARACTERS = 64 * 1024;
 
 	private static final CallMemory SHARED = new CallMemory(HeapShare.CONCURRENT_CALLS, Duration.ofSeconds(2),
 			Duration.ofSeconds(30));
 
-	private static final ThreadLocal<@Nullable Call> OF_THREAD = new ThreadLocal<>();
+	private static final ThreadLocal<@Nullable Call> CURRENT_CALL = new ThreadLocal<>();
 
 	private final ReentrantLock lock = new ReentrantLock(true);
 
@@ -41,9 +41,9 @@ public final class CallMemory {
 
 	private long used;
 
-	private @Nullable Call exceeding;
+	private @Nullable Call callOverBudget;
 
-	private long exceedingSince;
+	private long overBudgetSince;
 
 	CallMemory(int budget, Duration stalledAfter, Duration maxWait) {
 		this.budget = budget;
@@ -59,17 +59,17 @@ public final class CallMemory {
 	}
 
 	<T> T run(Supplier<T> work) {
-		if (OF_THREAD.get() != null) {
+		if (CURRENT_CALL.get() != null) {
 			// a call from a listener or interceptor must not wait for its own thread
 			return work.get();
 		}
 		Call call = new Call();
-		OF_THREAD.set(call);
+		CURRENT_CALL.set(call);
 		try {
 			return work.get();
 		}
 		finally {
-			OF_THREAD.remove();
+			CURRENT_CALL.remove();
 			if (call.large) {
 				release(call);
 			}
@@ -80,7 +80,7 @@ public final class CallMemory {
 	 * Count characters for the call on this thread, if there is one. May wait.
 	 */
 	static void add(int characters) {
-		Call call = OF_THREAD.get();
+		Call call = CURRENT_CALL.get();
 		if (call != null) {
 			call.add(characters);
 		}
@@ -92,18 +92,18 @@ public final class CallMemory {
 			long deadline = System.nanoTime() + this.maxWait.toNanos();
 			boolean mayOverdraw = call.written <= this.budget / 3
 					&& TransactionSynchronizationManager.isActualTransactionActive();
-			while (this.exceeding != call) {
+			while (this.callOverBudget != call) {
 				if (this.used + characters <= this.budget) {
 					this.used += characters;
 					call.reserved += characters;
 					return;
 				}
 				long now = System.nanoTime();
-				long untilStalled = (mayOverdraw) ? this.stalledAfter.toNanos() - (now - this.exceedingSince)
+				long untilStalled = (mayOverdraw) ? this.stalledAfter.toNanos() - (now - this.overBudgetSince)
 						: Long.MAX_VALUE;
-				if (this.exceeding == null) {
-					this.exceeding = call;
-					this.exceedingSince = now;
+				if (this.callOverBudget == null) {
+					this.callOverBudget = call;
+					this.overBudgetSince = now;
 				}
 				else if (untilStalled <= 0) {
 					return;
@@ -133,8 +133,8 @@ public final class CallMemory {
 		this.lock.lock();
 		try {
 			this.used -= call.reserved;
-			if (this.exceeding == call) {
-				this.exceeding = null;
+			if (this.callOverBudget == call) {
+				this.callOverBudget = null;
 			}
 			this.released.signalAll();
 		}
@@ -156,7 +156,7 @@ public final class CallMemory {
 		void add(int characters) {
 			this.written += characters;
 			this.unreserved += characters;
-			if (this.unreserved > UNRESERVED) {
+			if (this.unreserved > MAX_UNRESERVED_CHARACTERS) {
 				this.large = true;
 				long due = this.unreserved;
 				this.unreserved = 0;

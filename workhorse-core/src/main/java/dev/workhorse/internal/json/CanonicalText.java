@@ -47,7 +47,7 @@ final class CanonicalText {
 			case START_ARRAY -> writeArray();
 			case VALUE_STRING -> quote(this.tokens.characters());
 			case VALUE_NUMBER_INT -> writeInteger(this.tokens.characters());
-			case VALUE_NUMBER_FLOAT -> this.text.append(spell(new BigDecimal(this.tokens.text())));
+			case VALUE_NUMBER_FLOAT -> this.text.append(canonicalNumber(new BigDecimal(this.tokens.text())));
 			default -> this.text.append(token.asString());
 		}
 	}
@@ -126,7 +126,7 @@ final class CanonicalText {
 	/**
 	 * Spell a number by its value: its digits without trailing zeros, and an exponent.
 	 */
-	private static String spell(BigDecimal number) {
+	private static String canonicalNumber(BigDecimal number) {
 		BigDecimal shortest = number.stripTrailingZeros();
 		return shortest.unscaledValue() + ((shortest.scale() != 0) ? "e" + -shortest.scale() : "");
 	}

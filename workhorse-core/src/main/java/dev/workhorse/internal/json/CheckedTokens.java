@@ -41,7 +41,7 @@ final class CheckedTokens implements AutoCloseable {
 	private final boolean unpairedSurrogate;
 
 	/** Whether a text may hold NUL or half a surrogate pair, written or escaped. */
-	private final boolean suspicious;
+	private final boolean mayHaveInvalidCharacters;
 
 	private final int maxBytes;
 
@@ -58,7 +58,7 @@ final class CheckedTokens implements AutoCloseable {
 		this.parser = FACTORY.createParser(json);
 		boolean ascii = this.bytes == json.length();
 		this.unpairedSurrogate = !ascii && Bounds.unpairedSurrogate(json) >= 0;
-		this.suspicious = this.unpairedSurrogate || json.contains("\\u");
+		this.mayHaveInvalidCharacters = this.unpairedSurrogate || json.contains("\\u");
 	}
 
 	/**
@@ -72,7 +72,7 @@ final class CheckedTokens implements AutoCloseable {
 		if (token.isNumeric()) {
 			checkNumber(token);
 		}
-		else if (this.suspicious && (token == JsonToken.VALUE_STRING || token == JsonToken.FIELD_NAME)) {
+		else if (this.mayHaveInvalidCharacters && (token == JsonToken.VALUE_STRING || token == JsonToken.FIELD_NAME)) {
 			checkText(this.parser.getText());
 		}
 		return token;

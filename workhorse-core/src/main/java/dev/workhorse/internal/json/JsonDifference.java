@@ -28,15 +28,15 @@ public final class JsonDifference {
 	 */
 	private static final int LONGEST_POINTER = 1_000;
 
-	private final int most;
+	private final int maxPointers;
 
 	private final Set<String> pointers = new LinkedHashSet<>();
 
 	/** The names of the members, and indexes, that lead to the place in question. */
-	private final Deque<String> place = new ArrayDeque<>();
+	private final Deque<String> path = new ArrayDeque<>();
 
-	private JsonDifference(int most) {
-		this.most = most;
+	private JsonDifference(int maxPointers) {
+		this.maxPointers = maxPointers;
 	}
 
 	/**
@@ -47,8 +47,8 @@ public final class JsonDifference {
 	 * @return the pointers in the order of the member names; the empty pointer stands for
 	 * the whole text
 	 */
-	public static List<String> between(String left, String right, int most) {
-		JsonDifference difference = new JsonDifference(most);
+	public static List<String> between(String left, String right, int maxPointers) {
+		JsonDifference difference = new JsonDifference(maxPointers);
 		difference.compare(tree(left), tree(right));
 		return List.copyOf(difference.pointers);
 	}
@@ -63,7 +63,7 @@ public final class JsonDifference {
 	}
 
 	private void compare(JsonNode left, JsonNode right) {
-		if (this.pointers.size() >= this.most) {
+		if (this.pointers.size() >= this.maxPointers) {
 			return;
 		}
 		if (left.isObject() && right.isObject()) {
@@ -72,7 +72,7 @@ public final class JsonDifference {
 			right.fieldNames().forEachRemaining(names::add);
 			names.forEach((name) -> compare(name, left.path(name), right.path(name)));
 		}
-		else if (JsonEquivalence.isMarked(right)) {
+		else if (JsonEquivalence.hasSetMarker(right)) {
 			// the elements of a set have no places
 			if (!JsonEquivalence.matches(right, left)) {
 				this.pointers.add(pointer());
@@ -89,14 +89,14 @@ public final class JsonDifference {
 	}
 
 	private void compare(String name, JsonNode left, JsonNode right) {
-		this.place.addLast(name);
+		this.path.addLast(name);
 		compare(left, right);
-		this.place.removeLast();
+		this.path.removeLast();
 	}
 
 	private String pointer() {
 		StringBuilder pointer = new StringBuilder();
-		for (String name : this.place) {
+		for (String name : this.path) {
 			if (pointer.length() + name.length() >= LONGEST_POINTER) {
 				break;
 			}

@@ -22,7 +22,7 @@ public final class KeyWait {
 	private static final Duration DEFAULT_LIMIT = Duration.ofSeconds(30);
 
 	/** Long enough to take a free lock. */
-	private static final Duration AT_ONCE = Duration.ofMillis(100);
+	private static final Duration SHORTEST_WAIT = Duration.ofMillis(100);
 
 	private final @Nullable Duration limit;
 
@@ -52,13 +52,14 @@ public final class KeyWait {
 	 * {@link Session#maxWait()}
 	 * @return the answer
 	 */
-	public <T> T bounded(Session session, Collection<KeyDigest> keys, Supplier<String> shown, Supplier<T> statement) {
+	public <T> T bounded(Session session, Collection<KeyDigest> keys, Supplier<String> keyDescription,
+			Supplier<T> statement) {
 		if (keys.isEmpty()) {
 			return statement.get();
 		}
 		Duration limit = (this.limit == null && session.isOwn()) ? DEFAULT_LIMIT : this.limit;
-		Duration ownThreadLimit = ownThreadLimit(session, keys, limit);
-		Duration maxWait = (ownThreadLimit != null) ? ownThreadLimit : limit;
+		Duration selfDeadlockLimit = selfDeadlockLimit(session, keys, limit);
+		Duration maxWait = (selfDeadlockLimit != null) ? selfDeadlockLimit : limit;
 		session.hold(keys);
 		if (maxWait == null) {
 			return statement.get();
@@ -72,8 +73,8 @@ public final class KeyWait {
 		}
 		catch (DataAccessException ex) {
 			if (Session.isLockTimeout(ex)) {
-				throw (ownThreadLimit != null) ? EnqueueKeyBusyException.suspended(shown.get())
-						: new EnqueueKeyBusyException(shown.get(), maxWait);
+				throw (selfDeadlockLimit != null) ? EnqueueKeyBusyException.suspended(keyDescription.get())
+						: new EnqueueKeyBusyException(keyDescription.get(), maxWait);
 			}
 			throw ex;
 		}
@@ -82,10 +83,10 @@ public final class KeyWait {
 	/**
 	 * The limit that applies instead if the thread may be waiting for itself.
 	 */
-	private static @Nullable Duration ownThreadLimit(Session session, Collection<KeyDigest> keys,
+	private static @Nullable Duration selfDeadlockLimit(Session session, Collection<KeyDigest> keys,
 			@Nullable Duration limit) {
 		if (session.isHeldBySuspended(keys)) {
-			return AT_ONCE;
+			return SHORTEST_WAIT;
 		}
 		boolean longer = limit == null || limit.compareTo(Session.MAX_WAIT_WHILE_SUSPENDED) > 0;
 		return (longer && session.isAnyRowHeldBySuspended()) ? Session.MAX_WAIT_WHILE_SUSPENDED : null;

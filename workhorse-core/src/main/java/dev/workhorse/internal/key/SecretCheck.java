@@ -25,7 +25,7 @@ public final class SecretCheck {
 	 * Earlier rounds are repeated because of ordinary races, which should cost no
 	 * statement.
 	 */
-	private static final int SUSPICIOUS_ROUND = 2;
+	private static final int FIRST_VERIFIED_ROUND = 2;
 
 	private final byte @Nullable [] value;
 
@@ -45,7 +45,7 @@ public final class SecretCheck {
 	 * @throws KeySecretException if it is
 	 */
 	public void verify(SchemaJdbc jdbc, int round) {
-		if (round >= SUSPICIOUS_ROUND) {
+		if (round >= FIRST_VERIFIED_ROUND) {
 			this.verification.accept(jdbc);
 		}
 	}

@@ -49,16 +49,16 @@ public final class FirstStatement implements ConnectionHandle {
 		this.holder = holder;
 		// whoever is using the connection would get past the watch
 		this.original = (!holder.isOpen()) ? holder.getConnectionHandle() : null;
-		handOut(this);
+		replaceHandle(this);
 	}
 
 	public void stopWatching() {
 		if (this.holder.getConnectionHandle() == this) {
-			handOut(this.original);
+			replaceHandle(this.original);
 		}
 	}
 
-	private void handOut(@Nullable ConnectionHandle handle) {
+	private void replaceHandle(@Nullable ConnectionHandle handle) {
 		if (HANDLE != null && this.original != null) {
 			// drops the connection that the holder has cached, unless it is in use
 			this.holder.requested();
@@ -76,7 +76,7 @@ public final class FirstStatement implements ConnectionHandle {
 	public Connection getConnection() {
 		Connection connection = requireOriginal().getConnection();
 		// the application may cast a connection that no pool has wrapped
-		if (this.state == State.OTHERS || connection instanceof BaseConnection) {
+		if (this.state == State.NOT_ALONE || connection instanceof BaseConnection) {
 			return connection;
 		}
 		if (this.watched == null || connection != this.target) {
@@ -101,9 +101,9 @@ public final class FirstStatement implements ConnectionHandle {
 			if (method.getName().equals("getTargetConnection")) {
 				return connection;
 			}
-			noteScript(arguments);
+			detectSeveralStatements(arguments);
 			Object result = call(connection, method, arguments);
-			return (result instanceof Statement statement && this.state != State.OTHERS)
+			return (result instanceof Statement statement && this.state != State.NOT_ALONE)
 					? watch(statement, method.getReturnType(), connection) : result;
 		});
 	}
@@ -113,26 +113,26 @@ public final class FirstStatement implements ConnectionHandle {
 			if (!method.getName().startsWith("execute")) {
 				return call(statement, method, arguments);
 			}
-			noteScript(arguments);
+			detectSeveralStatements(arguments);
 			// JPA and COPY get past the watch, but the driver has then begun the
 			// transaction
 			boolean alone = this.state == State.NONE_YET && !method.getName().endsWith("Batch")
 					&& DriverState.is(connection, TransactionState.IDLE);
-			this.state = State.OTHERS;
+			this.state = State.NOT_ALONE;
 			try {
 				return call(statement, method, arguments);
 			}
 			catch (SQLException ex) {
-				this.state = (alone) ? State.FAILED_ALONE : State.OTHERS;
+				this.state = (alone) ? State.FAILED_ALONE : State.NOT_ALONE;
 				throw ex;
 			}
 		});
 	}
 
 	// One text can hold several statements.
-	private void noteScript(Object @Nullable [] arguments) {
+	private void detectSeveralStatements(Object @Nullable [] arguments) {
 		if (arguments != null && arguments[0] instanceof String sql && SEPARATOR.matcher(sql).find()) {
-			this.state = State.OTHERS;
+			this.state = State.NOT_ALONE;
 		}
 	}
 
@@ -153,7 +153,7 @@ public final class FirstStatement implements ConnectionHandle {
 
 	private enum State {
 
-		NONE_YET, FAILED_ALONE, OTHERS
+		NONE_YET, FAILED_ALONE, NOT_ALONE
 
 	}
 

@@ -15,19 +15,19 @@ import java.util.stream.Stream;
  * @param all the names that it reads or deliberately ignores
  * @param readByFold the names that it reads, by their form without case and separators
  */
-public record KnownNames(Class<?> type, Set<String> all, Map<String, List<String>> readByFold) {
+public record KnownNames(Class<?> type, Set<String> all, Map<String, List<String>> readByNormalizedName) {
 
 	public static KnownNames of(Class<?> type, Collection<?> read, Collection<String> others) {
 		List<String> names = read.stream().map(Object::toString).distinct().toList();
 		return new KnownNames(type, Stream.concat(names.stream(), others.stream()).collect(Collectors.toSet()),
-				names.stream().collect(Collectors.groupingBy(KnownNames::fold)));
+				names.stream().collect(Collectors.groupingBy(KnownNames::normalize)));
 	}
 
 	List<String> resembling(String stored) {
-		return this.readByFold.getOrDefault(fold(stored), List.of());
+		return this.readByNormalizedName.getOrDefault(normalize(stored), List.of());
 	}
 
-	private static String fold(String name) {
+	private static String normalize(String name) {
 		return name.replace("_", "").replace("-", "").replace(".", "").toLowerCase(Locale.ROOT);
 	}
 

@@ -38,17 +38,17 @@ public final class ReleasedEvents {
 	 */
 	public EnqueueKey storedForm(EnqueueKey key) {
 		EnqueueKey utc = ReceivedTimes.inUtc(key);
-		return (!utc.equals(key) && isStored(utc) && holders(key).isEmpty()) ? utc : key;
+		return (!utc.equals(key) && isStored(utc) && keyOwners(key).isEmpty()) ? utc : key;
 	}
 
 	/**
 	 * Return whether an event of an earlier release holds the key.
 	 */
 	public boolean isStored(EnqueueKey key) {
-		return this.hasher.mayHaveOlderKeys() && holders(key).contains(true);
+		return this.hasher.mayHaveOlderKeys() && keyOwners(key).contains(true);
 	}
 
-	private List<Boolean> holders(EnqueueKey key) {
+	private List<Boolean> keyOwners(EnqueueKey key) {
 		MapSqlParameterSource values = new MapSqlParameterSource("key_hash",
 				this.hasher.digest(KeySpace.EVENT, key).bytes())
 			.addValue("retention_ms", this.retention.toMillis());

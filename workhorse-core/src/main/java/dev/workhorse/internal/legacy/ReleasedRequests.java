@@ -88,16 +88,17 @@ public final class ReleasedRequests {
 		EnqueueKey utc = ReceivedTimes.inUtc(key);
 		boolean storedInUtc = !utc.equals(key) && olderPayload(digest.apply(utc)) != null;
 		EnqueueKey older = (storedInUtc) ? utc : keyOfProxy(key, payload, json, digest);
-		return (older != null && holder(digest.apply(key)) == null) ? older : null;
+		return (older != null && keyOwner(digest.apply(key)) == null) ? older : null;
 	}
 
 	private @Nullable EnqueueKey keyOfProxy(EnqueueKey key, @Nullable Object payload, String json,
 			Function<EnqueueKey, KeyDigest> digest) {
 		EnqueueKey shared = (payload != null) ? PayloadType.of(payload.getClass()).earlierKey(key, payload) : null;
-		String held = (shared != null) ? olderPayload(digest.apply(shared)) : null;
+		String storedPayload = (shared != null) ? olderPayload(digest.apply(shared)) : null;
 		// all proxies of a class could share this key, so the payload decides
-		boolean same = held != null && (JsonDifference.between(held, json, 1).isEmpty()
-				|| this.equivalence.matches(payload, json, held) || matchesInUtc(payload, json, held));
+		boolean same = storedPayload != null && (JsonDifference.between(storedPayload, json, 1).isEmpty()
+				|| this.equivalence.matches(payload, json, storedPayload)
+				|| matchesInUtc(payload, json, storedPayload));
 		return (same) ? shared : null;
 	}
 
@@ -112,22 +113,22 @@ public final class ReleasedRequests {
 	/**
 	 * Return whether an earlier release stored the key with an empty payload.
 	 */
-	public boolean holdsEmptyPayload(KeyDigest key) {
+	public boolean isStoredWithEmptyPayload(KeyDigest key) {
 		return this.hasher.mayHaveOlderKeys() && "{}".equals(olderPayload(key));
 	}
 
 	private @Nullable String olderPayload(KeyDigest key) {
-		Holder holder = holder(key);
-		return (holder != null && holder.older()) ? holder.payload() : null;
+		KeyOwner keyOwner = keyOwner(key);
+		return (keyOwner != null && keyOwner.older()) ? keyOwner.payload() : null;
 	}
 
-	private @Nullable Holder holder(KeyDigest key) {
+	private @Nullable KeyOwner keyOwner(KeyDigest key) {
 		return DataAccessUtils
 			.singleResult(this.transaction.query(FIND_JOB_HOLDER, new MapSqlParameterSource("key_hash", key.bytes()),
-					(row, index) -> new Holder(row.getString("payload"), row.getBoolean("older"))));
+					(row, index) -> new KeyOwner(row.getString("payload"), row.getBoolean("older"))));
 	}
 
-	private record Holder(String payload, boolean older) {
+	private record KeyOwner(String payload, boolean older) {
 	}
 
 }

@@ -46,7 +46,7 @@ public final class Spellings {
 	 */
 	public @Nullable Object read(Supplier<@Nullable Object> asStored, Supplier<@Nullable Object> respelled) {
 		Reading reading = read(Mode.AS_STORED, asStored);
-		if (reading.suspicious || reading.failure != null) {
+		if (reading.needsSecondReading || reading.failure != null) {
 			Reading second = read(Mode.RESPELLING, respelled);
 			reading = second.ifRenamedElse(reading);
 			// a class that fails without them gets them in the next reading
@@ -105,7 +105,7 @@ public final class Spellings {
 			.filter((each) -> !addsPrefix(name, each))
 			.toList();
 		if (reading.mode == Mode.AS_STORED) {
-			reading.suspicious |= !expected.isEmpty() || isNew(names.met(), name);
+			reading.needsSecondReading |= !expected.isEmpty() || isNew(names.seen(), name);
 			return false;
 		}
 		boolean first = isNew(names.reported(), name);
@@ -129,9 +129,9 @@ public final class Spellings {
 	 */
 	public <T> void respell(KnownNames known, Map<String, T> members) {
 		Reading reading = Objects.requireNonNullElseGet(this.current.get(), () -> new Reading(Mode.RESPELLING));
-		List<String> strange = members.keySet().stream().filter((name) -> !known.all().contains(name)).toList();
-		boolean takesNothing = !strange.isEmpty() && strange.size() == members.size();
-		for (String name : strange) {
+		List<String> unknownNames = members.keySet().stream().filter((name) -> !known.all().contains(name)).toList();
+		boolean takesNothing = !unknownNames.isEmpty() && unknownNames.size() == members.size();
+		for (String name : unknownNames) {
 			List<String> candidates = known.resembling(name);
 			if (candidates.size() != 1 || members.containsKey(candidates.get(0))) {
 				continue;
@@ -152,8 +152,8 @@ public final class Spellings {
 			this.warnings.reportOnce(SetupWarning.UNREAD_JSON, known.type().getName(),
 					"{} takes none of the stored properties {}, so all of its own are empty. Add @JsonAlias with "
 							+ "the stored names, or list them in @JsonIgnoreProperties if you do not need them",
-					known.type().getName(),
-					SetupWarnings.logOnly(PrintableText.of(strange.stream().limit(MAX_LISTED).toList().toString())));
+					known.type().getName(), SetupWarnings
+						.logOnly(PrintableText.of(unknownNames.stream().limit(MAX_LISTED).toList().toString())));
 		}
 	}
 
@@ -174,7 +174,7 @@ public final class Spellings {
 
 		private final Set<Prefixed> prefixed = new LinkedHashSet<>();
 
-		private boolean suspicious;
+		private boolean needsSecondReading;
 
 		private boolean renamed;
 
@@ -210,7 +210,7 @@ public final class Spellings {
 	 * @param met the unknown names that have caused a second reading
 	 * @param reported the names that were still unknown then
 	 */
-	private record UnknownNames(KnownNames known, Set<String> met, Set<String> reported) {
+	private record UnknownNames(KnownNames known, Set<String> seen, Set<String> reported) {
 	}
 
 }

@@ -13,5 +13,5 @@ import dev.workhorse.workflow.LinkKind;
  * @param kind how the waiter depends on it
  * @param own whether it is a member that the waiter's group created
  */
-public record Link(UUID waiterId, int place, UUID jobId, LinkKind kind, boolean own) {
+public record Link(UUID dependentId, int place, UUID jobId, LinkKind kind, boolean own) {
 }

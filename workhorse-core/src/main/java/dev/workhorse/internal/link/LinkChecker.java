@@ -27,7 +27,7 @@ public final class LinkChecker {
 
 	private static final SqlStatement CHECK_WATCHERS = SqlStatement.load(LinkChecker.class, "check-watchers.sql");
 
-	private static final int MAX_WAITERS = 200;
+	private static final int MAX_DEPENDENTS = 200;
 
 	/**
 	 * Also the number of waiters that a call wakes. It must exceed {@link #MAX_WAITERS},
@@ -68,7 +68,7 @@ public final class LinkChecker {
 			return untilDue;
 		}
 		List<Check> checks = check(CHECK_WAITERS, new MapSqlParameterSource("since", since));
-		boolean advanced = checks.size() == MAX_WAITERS || checks.stream().anyMatch((check) -> !check.is("locked"));
+		boolean advanced = checks.size() == MAX_DEPENDENTS || checks.stream().anyMatch((check) -> !check.is("locked"));
 		this.backOffMillis = (advanced) ? 0 : Math.min(2 * this.backOffMillis + 1, MAX_BACK_OFF_MILLIS);
 		return Duration.ofMillis(this.backOffMillis);
 	}
@@ -79,12 +79,12 @@ public final class LinkChecker {
 	 */
 	boolean checkWatchers(List<UUID> ended) {
 		List<Check> checks = check(CHECK_WATCHERS, new MapSqlParameterSource("ids", SqlArrays.uuid(ended)));
-		return checks.size() < MAX_WAITERS
+		return checks.size() < MAX_DEPENDENTS
 				&& checks.stream().allMatch((check) -> check.is("released") || check.is("watching"));
 	}
 
 	private List<Check> check(SqlStatement statement, MapSqlParameterSource values) {
-		values.addValue("max_waiters", MAX_WAITERS).addValue("max_links", MAX_LINKS);
+		values.addValue("max_waiters", MAX_DEPENDENTS).addValue("max_links", MAX_LINKS);
 		List<Check> checks = this.jdbc.query(statement, values, Check::read);
 		checks.stream()
 			.filter((check) -> check.queueToWake() != null)

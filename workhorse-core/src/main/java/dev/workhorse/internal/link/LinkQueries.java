@@ -106,8 +106,9 @@ public final class LinkQueries {
 		String state = row.getString("state");
 		String listed = row.getString("result");
 		boolean hasResult = row.getBoolean("has_result");
-		return new Row(row.getObject("position"), new Listed(jobId, Labeled.of(LinkKind.class, row.getString("kind")),
-				row.getString("type"), (state.equals("removed")) ? null : JobState.of(state), row.getString("error"),
+		return new Row(row.getObject("position"), new ListedLink(jobId,
+				Labeled.of(LinkKind.class, row.getString("kind")), row.getString("type"),
+				(state.equals("removed")) ? null : JobState.of(state), row.getString("error"),
 				(type) -> (hasResult) ? this.codec.read((listed != null) ? listed : fetchResult(jobId), type) : null));
 	}
 
@@ -139,7 +140,7 @@ public final class LinkQueries {
 	private record Row(Object position, LinkedJob job) {
 	}
 
-	private record Listed(UUID jobId, LinkKind kind, @Nullable String type, @Nullable JobState state,
+	private record ListedLink(UUID jobId, LinkKind kind, @Nullable String type, @Nullable JobState state,
 			@Nullable String error, Function<Class<?>, @Nullable Object> reader) implements LinkedJob {
 
 		@Override

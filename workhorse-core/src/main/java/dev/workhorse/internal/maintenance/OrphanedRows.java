@@ -36,11 +36,11 @@ final class OrphanedRows {
 		return new OrphanedRows(REMOVE_ORPHANED_SIGNALS);
 	}
 
-	static OrphanedRows origins() {
+	static OrphanedRows lineage() {
 		return new OrphanedRows(REMOVE_ORPHANED_ORIGINS);
 	}
 
-	void removeSome(SchemaJdbc jdbc) {
+	void removeFromNextSlice(SchemaJdbc jdbc) {
 		List<UUID> next = jdbc.query(this.statement,
 				new MapSqlParameterSource("after", this.cursor).addValue("max_rows", SLICE),
 				(row, index) -> row.getObject("job_id", UUID.class));

@@ -19,7 +19,7 @@ public final class Review extends Loop {
 
 	private final Runnable checks;
 
-	private final MissedEnds missedEnds = new MissedEnds();
+	private final MissedEndScan missedEnds = new MissedEndScan();
 
 	public Review(SchemaJdbc jdbc, Runnable checks) {
 		super("review");
@@ -35,7 +35,7 @@ public final class Review extends Loop {
 	@Override
 	protected Duration round() {
 		this.checks.run();
-		this.missedEnds.noticeSome(this.jdbc);
+		this.missedEnds.checkNextSlice(this.jdbc);
 		return INTERVAL;
 	}
 

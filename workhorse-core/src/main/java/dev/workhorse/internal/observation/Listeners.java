@@ -23,12 +23,12 @@ public final class Listeners {
 	}
 
 	public void tellAttemptLost(String type) {
-		tellSetback((listener) -> listener.onAttemptLost(type));
+		tellAttemptFailure((listener) -> listener.onAttemptLost(type));
 	}
 
-	public void tellSetback(Consumer<SetbackListener> event) {
+	public void tellAttemptFailure(Consumer<AttemptFailureListener> event) {
 		tell((listener) -> {
-			if (listener instanceof SetbackListener interested) {
+			if (listener instanceof AttemptFailureListener interested) {
 				event.accept(interested);
 			}
 		});

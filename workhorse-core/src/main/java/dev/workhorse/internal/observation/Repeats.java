@@ -11,7 +11,7 @@ import dev.workhorse.internal.loop.NodeClock;
  */
 public final class Repeats {
 
-	private static final Duration SILENCE = Duration.ofHours(1);
+	private static final Duration LOG_INTERVAL = Duration.ofHours(1);
 
 	private static final int MAX_MESSAGES = 1_000;
 
@@ -33,7 +33,7 @@ public final class Repeats {
 	public synchronized int count(String name) {
 		long now = NodeClock.nanos();
 		Repeat last = this.repeats.get(name);
-		if (last != null && now - last.since() < SILENCE.toNanos()) {
+		if (last != null && now - last.since() < LOG_INTERVAL.toNanos()) {
 			this.repeats.put(name, new Repeat(last.since(), last.times() + 1));
 			return last.times() + 1;
 		}

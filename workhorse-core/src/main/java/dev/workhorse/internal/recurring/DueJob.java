@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * @param outcome what becomes of the occurrence, {@code null} if none is due after all
  * @param waitingId the last job, which gives way to a new one, {@code null} for none
  */
-record DueJob(String name, JobDefinition job, @Nullable String occurrence, Turn turn, @Nullable Duration untilNext,
+record DueJob(String name, JobDefinition job, @Nullable String occurrence, Tick tick, @Nullable Duration untilNext,
 		@Nullable OccurrenceOutcome outcome, @Nullable UUID waitingId) {
 
 	private static final Logger logger = LoggerFactory.getLogger(DueJob.class);
@@ -49,21 +49,21 @@ record DueJob(String name, JobDefinition job, @Nullable String occurrence, Turn 
 		catch (IllegalArgumentException | IllegalStateException ex) {
 			String name = row.getString("name");
 			logger.error("Recurring job '{}' is paused, because its next run time cannot be computed", name, ex);
-			return new DueJob(name, job, null, Turn.nothingDue(null, null), null, OccurrenceOutcome.BROKEN, null);
+			return new DueJob(name, job, null, Tick.nothingDue(null, null), null, OccurrenceOutcome.BROKEN, null);
 		}
 	}
 
 	private static DueJob of(ResultSet row, JobDefinition job) throws SQLException {
 		Recurrence recurrence = StoredSchedules.recurrence(row);
-		Turn turn = Turn.of(row, recurrence);
+		Tick tick = Tick.of(row, recurrence);
 		String name = row.getString("name");
-		Instant next = turn.next();
+		Instant next = tick.next();
 		Duration untilNext = (next != null) ? Duration.between(SqlValues.instant(row, "at"), next) : null;
-		Instant planned = turn.planned();
+		Instant planned = tick.planned();
 		if (planned == null) {
-			return new DueJob(name, job, null, turn, untilNext, null, null);
+			return new DueJob(name, job, null, tick, untilNext, null, null);
 		}
-		boolean isLate = turn.late().compareTo(LATE) > 0 || row.getBoolean("unattended");
+		boolean isLate = tick.late().compareTo(LATE) > 0 || row.getBoolean("unattended");
 		String runNow = row.getString("run_now");
 		OccurrenceOutcome outcome = OccurrenceOutcome.STARTED;
 		if (isLate && recurrence.catchUp()) {
@@ -76,7 +76,7 @@ record DueJob(String name, JobDefinition job, @Nullable String occurrence, Turn 
 			outcome = OccurrenceOutcome.SKIPPED;
 		}
 		Occurrence occurrence = new Occurrence(name, planned, SqlValues.instantOrNull(row, "previous"), isLate);
-		return new DueJob(name, job.at(planned), OccurrenceText.write(occurrence, runNow), turn, untilNext, outcome,
+		return new DueJob(name, job.at(planned), OccurrenceText.write(occurrence, runNow), tick, untilNext, outcome,
 				row.getObject("waiting_id", UUID.class));
 	}
 
@@ -88,7 +88,7 @@ record DueJob(String name, JobDefinition job, @Nullable String occurrence, Turn 
 	 * The time that a fixed delay counts from afterwards, {@code null} if that is open.
 	 */
 	@Nullable Instant endedAt() {
-		return (starts()) ? null : this.turn.endedAt();
+		return (starts()) ? null : this.tick.endedAt();
 	}
 
 	boolean starts() {

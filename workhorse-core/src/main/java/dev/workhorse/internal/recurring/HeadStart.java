@@ -21,7 +21,7 @@ final class HeadStart {
 	static final Duration LENGTH = Duration.ofMillis(40);
 
 	/** A head start keeps a connection, so only one store at a time gets it. */
-	private static final Semaphore TURN = new Semaphore(1);
+	private static final Semaphore PERMIT = new Semaphore(1);
 
 	/** When the next occurrence is due, in terms of {@link NodeClock}. */
 	private @Nullable Long dueAt;
@@ -52,7 +52,7 @@ final class HeadStart {
 	 * @return its result, or nothing if it has to wait for the usual round
 	 */
 	static <T> List<T> attempt(Supplier<List<T>> work) {
-		if (!TURN.tryAcquire()) {
+		if (!PERMIT.tryAcquire()) {
 			return List.of();
 		}
 		try {
@@ -62,7 +62,7 @@ final class HeadStart {
 			return List.of();
 		}
 		finally {
-			TURN.release();
+			PERMIT.release();
 		}
 	}
 

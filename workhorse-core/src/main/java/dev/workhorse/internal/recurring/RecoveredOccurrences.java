@@ -35,7 +35,7 @@ public final class RecoveredOccurrences {
 	 * Hold the occurrences among jobs that the current transaction has recovered.
 	 * @return whether there were any
 	 */
-	public static boolean hold(SchemaJdbc jdbc, List<UUID> jobIds) {
+	public static boolean block(SchemaJdbc jdbc, List<UUID> jobIds) {
 		return jdbc.update(HOLD_OCCURRENCES, new MapSqlParameterSource("ids", SqlArrays.uuid(jobIds))) > 0;
 	}
 
@@ -61,7 +61,7 @@ public final class RecoveredOccurrences {
 	 * Prevent releases until the current transaction ends, so that it can start new
 	 * occurrences.
 	 */
-	public static void holdOffReleases(SchemaJdbc jdbc) {
+	public static void preventReleases(SchemaJdbc jdbc) {
 		jdbc.holdOff(RELEASE);
 	}
 

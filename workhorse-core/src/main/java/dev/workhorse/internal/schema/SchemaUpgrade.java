@@ -39,7 +39,7 @@ final class SchemaUpgrade {
 	private static final int MAX_TRIES = 170;
 
 	/** A lock timeout, and a deadlock. */
-	private static final Set<String> TRY_AGAIN = Set.of("55P03", "40P01");
+	private static final Set<String> RETRYABLE_SQL_STATES = Set.of("55P03", "40P01");
 
 	/**
 	 * An index build unlocks its table before it commits, and dropping the index in
@@ -92,7 +92,7 @@ final class SchemaUpgrade {
 		}
 		catch (ChangelogException ex) {
 			Throwable cause = NestedExceptionUtils.getMostSpecificCause(ex);
-			if (!TRY_AGAIN.contains(FailureAdvice.sqlState(ex))
+			if (!RETRYABLE_SQL_STATES.contains(FailureAdvice.sqlState(ex))
 					&& !String.valueOf(cause.getMessage()).contains(CATALOG_RACE)) {
 				throw ex;
 			}

@@ -17,14 +17,14 @@ import dev.workhorse.internal.loop.SharedThreads;
  */
 final class ResultThreads {
 
-	private static final int ACTIVE = 16;
+	private static final int PARALLELISM = 16;
 
 	/** Beyond this, a {@code join} throws, as it does in the common pool. */
-	private static final int MAX = ACTIVE + 256;
+	private static final int MAX_THREADS = PARALLELISM + 256;
 
 	/** Has no threads while it is idle, and so needs no shutdown. */
-	static final Executor EXECUTOR = new ForkJoinPool(ACTIVE, ResultThreads::newThread, null, true, 0, MAX, 1, null, 5,
-			TimeUnit.SECONDS);
+	static final Executor EXECUTOR = new ForkJoinPool(PARALLELISM, ResultThreads::newThread, null, true, 0, MAX_THREADS,
+			1, null, 5, TimeUnit.SECONDS);
 
 	private ResultThreads() {
 	}

@@ -157,7 +157,7 @@ class SupersedeIntegrationTests {
 	}
 
 	@Test
-	void twoOldHandlersMayStillRunWhenTheThirdExecutionHoldsTheKey() {
+	void twoOldHandlersMayStillRunWhenTheThirdExecutionOwnsTheKey() {
 		start("twice", (payload, context) -> payload);
 		UUID first = running(this.elsewhere, "twice", "1");
 		UUID second = running(this.elsewhere, "twice", "2");

@@ -86,7 +86,7 @@ class EventStatementsIntegrationTests extends AbstractStatementTests {
 
 	@ParameterizedTest
 	@CsvSource({ ", true", "-59, true", "-60, false" })
-	void keyIsHeldUntilItsEventHasBeenDispatchedForTheRetention(Integer dispatchedAt, boolean live) {
+	void keyIsReservedUntilItsEventHasBeenDispatchedForTheRetention(Integer dispatchedAt, boolean live) {
 		Object held = emit().run().value("emitted_id");
 		execute("update workhorse.event set dispatched_at = ?", (dispatchedAt != null) ? at(dispatchedAt) : null);
 		execute("update workhorse.event set dispatched_at = ? where id = ?", at(-99), event("{}", NOW));

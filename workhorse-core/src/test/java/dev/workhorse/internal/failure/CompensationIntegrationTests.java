@@ -45,7 +45,7 @@ class CompensationIntegrationTests extends AbstractFailureTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void markOutlivesATimeoutAfterTheRefund(boolean marksFirst) {
+	void compensatedFlagOutlivesATimeoutAfterTheRefund(boolean marksFirst) {
 		JobDetails letter = giveUp((job) -> {
 			if (marksFirst) {
 				job.failure().compensated();
@@ -60,7 +60,7 @@ class CompensationIntegrationTests extends AbstractFailureTests {
 	}
 
 	@Test
-	void timeoutTakesBackTheMarkOfAHandlerWithoutEffects() {
+	void timeoutClearsTheCompensatedFlagOfAHandlerWithoutEffects() {
 		assertThat(giveUp((job) -> {
 			job.failure().compensated();
 			timeOut(job);
@@ -68,7 +68,7 @@ class CompensationIntegrationTests extends AbstractFailureTests {
 	}
 
 	@Test
-	void markCommitsTogetherWithTheHandler() {
+	void compensatedFlagCommitsTogetherWithTheHandler() {
 		JobDetails letter = giveUp((job) -> job.failure().compensated());
 		assertThat(this.outside.queryForObject("""
 				select job_failure.xmin = job_outcome.xmin
@@ -79,7 +79,7 @@ class CompensationIntegrationTests extends AbstractFailureTests {
 	}
 
 	@Test
-	void rollbackToASavepointTakesBackTheMark() {
+	void rollbackToASavepointClearsTheCompensatedFlag() {
 		TransactionTemplate nested = new TransactionTemplate(new JdbcTransactionManager(database.dataSource()));
 		nested.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
 		JobDetails letter = giveUp((job) -> nested.executeWithoutResult((status) -> {
@@ -91,7 +91,7 @@ class CompensationIntegrationTests extends AbstractFailureTests {
 	}
 
 	@Test
-	void markFromTheLastCallBeforeACommitIsStored() {
+	void compensatedFlagFromTheLastCallBeforeACommitIsStored() {
 		TransactionTemplate own = new TransactionTemplate(new JdbcTransactionManager(database.dataSource()));
 		handle("order", (text, job) -> call("shipped"));
 		onFailure("order", (failure) -> own.executeWithoutResult(
@@ -107,7 +107,7 @@ class CompensationIntegrationTests extends AbstractFailureTests {
 	}
 
 	@Test
-	void handlerThatIsAlwaysInTheWayGetsPastTheMark() {
+	void handlerThatIsAlwaysInTheWayStillSetsTheCompensatedFlag() {
 		JobDetails letter = giveUp((job) -> Waits.EFFECT.skipDuring(() -> {
 			database.jdbc().queryForList("select from workhorse.job_run where job_id = ? for update", job.jobId());
 			job.failure().compensated();

@@ -132,7 +132,7 @@ class LinkCostIntegrationTests extends AbstractLinkTests {
 	}
 
 	@Test
-	void waitersOfALockedJobAreNotCheckedAgainUntilItIsFree() {
+	void dependentsOfALockedJobAreNotCheckedAgainUntilItIsFree() {
 		UUID root = enqueue("root", LATER);
 		this.queue.enqueueAll(Collections.nCopies(450, request("dependent", LATER.after(root))));
 		enqueue("second", NOW.after(enqueue("first", NOW)));

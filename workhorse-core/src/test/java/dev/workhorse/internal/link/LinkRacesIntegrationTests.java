@@ -66,7 +66,7 @@ class LinkRacesIntegrationTests extends AbstractLinkTests {
 	}
 
 	@Test
-	void lockedRowsDelayOnlyTheirOwnWaiters() {
+	void lockedRowsDelayOnlyTheirOwnDependents() {
 		UUID first = enqueue("first", LATER);
 		enqueue("second", NOW.after(first));
 		UUID locked = group(NOW).jobId();

@@ -277,7 +277,7 @@ class LinkRecoveryIntegrationTests extends AbstractLinkTests {
 	}
 
 	@Test
-	void cancelledAndPurgedWaitersLeaveNothingBehind() {
+	void cancelledAndPurgedDependentsLeaveNothingBehind() {
 		UUID fast = enqueue("fast", NOW);
 		UUID slow = enqueue("slow", LATER);
 		UUID cancelled = enqueue("cancelled", NOW.after(fast, slow));

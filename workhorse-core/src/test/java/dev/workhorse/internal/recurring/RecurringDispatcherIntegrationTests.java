@@ -224,7 +224,7 @@ class RecurringDispatcherIntegrationTests {
 	}
 
 	@Test
-	void workflowThatWasWokenDoesNotGiveWayToTheNextOccurrence() {
+	void workflowThatWasWokenIsNotSupersededByTheNextOccurrence() {
 		clock.freezeAt(at("01T00:30"));
 		RecurringDispatcher node = this.dispatchers.start(Map.of("woken", HOURLY));
 		clock.freezeAt(at("01T01:00"));
@@ -240,7 +240,7 @@ class RecurringDispatcherIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void retryGivesWayToTheNextOccurrenceUnlessTheyMayOverlap(boolean overlap) {
+	void retryIsSupersededByTheNextOccurrenceUnlessTheyMayOverlap(boolean overlap) {
 		String name = "failing " + overlap;
 		clock.freezeAt(at("01T00:30"));
 		RecurringDispatcher node = this.dispatchers.start(Map.of(name, HOURLY.overlap(overlap)));

@@ -98,7 +98,7 @@ class TakeDueIntegrationTests extends AbstractStatementTests {
 			value = { "state = 'ready' | true | false", "state = 'scheduled' | true | false",
 					"suspended = true | false | true", "state = 'waiting' | false | true",
 					"state = 'waiting', after_id = job_id | false | false" })
-	void lastJobGivesWayUnlessItHasBegun(String assignments, boolean givesWay, boolean running) {
+	void lastJobIsSupersededUnlessItHasBegun(String assignments, boolean givesWay, boolean running) {
 		UUID last = job(assignments);
 		setJob(last, "occurrence = jsonb_build_object('previous', cast(? as text))", at(-120));
 		schedule("s", "last_job_id = ?, last_at = ?", last, at(-60));
@@ -107,7 +107,7 @@ class TakeDueIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void otherReadyJobsDoNotGiveWay() {
+	void otherReadyJobsAreNotSuperseded() {
 		job();
 		schedule("s", "last_job_id = ?", running().jobId());
 		assertThat(seenDuring(take()::run, "select from workhorse.job_run for update skip locked").count())
@@ -124,7 +124,7 @@ class TakeDueIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void occurrencesThatMayOverlapNeitherGiveWayNorCountAsRunning() {
+	void occurrencesThatMayOverlapAreNotSupersededAndDoNotCountAsRunning() {
 		schedule("s", "overlap = true, last_job_id = ?", job());
 		assertThat(take().run().row("waiting_id", "running")).containsExactly(null, false);
 	}
@@ -148,7 +148,7 @@ class TakeDueIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void recoveredOccurrenceInItsBackoffIsHeldAgainUnlessItIsTheLastJob() {
+	void recoveredOccurrenceInItsBackoffIsBlockedAgainUnlessItIsTheLastJob() {
 		UUID earlier = job("schedule = 's', state = 'scheduled', concurrency_key = 'a', holds_key = true");
 		UUID last = job("schedule = 's', state = 'scheduled'");
 		job("schedule = 'other', state = 'scheduled'");

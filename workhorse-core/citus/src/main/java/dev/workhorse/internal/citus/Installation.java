@@ -76,7 +76,7 @@ final class Installation {
 	private Installation(JdbcTemplate jdbc, String schema) {
 		this.jdbc = jdbc;
 		this.schema = schema;
-		this.installed = new HashSet<>(jdbc.queryForList(FIND_HASHES, String.class, GeneratedFunction.MARK, schema));
+		this.installed = new HashSet<>(jdbc.queryForList(FIND_HASHES, String.class, GeneratedFunction.HASH_PREFIX, schema));
 	}
 
 	/**

@@ -56,13 +56,13 @@ final class SchemaFunctions {
 	 * Return a pattern that is found in SQL that writes, directly or through a function.
 	 */
 	Pattern writers() {
-		return Pattern.compile(WRITES + "|" + callsOf(reaching(WRITES)));
+		return Pattern.compile(WRITES + "|" + callsOf(containingOrCalling(WRITES)));
 	}
 
 	/**
 	 * Name the functions that contain a pattern, and their direct and indirect callers.
 	 */
-	Set<String> reaching(String regex) {
+	Set<String> containingOrCalling(String regex) {
 		// overloads share a name
 		Map<String, String> code = this.functions.stream()
 			.collect(Collectors.toMap(Stored::name, (function) -> SqlText.withoutComments(function.definition()),

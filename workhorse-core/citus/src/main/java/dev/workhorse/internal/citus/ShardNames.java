@@ -45,7 +45,7 @@ final class ShardNames {
 		this.prefix = SchemaName.inSql(schema) + ".";
 		this.shards = shards;
 		this.views = views;
-		this.copied = functions.reaching(String.join("|", anyOf(shards.keySet()), anyOf(views.keySet()), TERMINATE));
+		this.copied = functions.containingOrCalling(String.join("|", anyOf(shards.keySet()), anyOf(views.keySet()), TERMINATE));
 	}
 
 	private String anyOf(Set<String> relations) {
@@ -81,13 +81,13 @@ final class ShardNames {
 		Pattern names = Pattern.compile("((?:\\b(?:from|join|update|into|using)\\s|,)[\\s(]*)?(?<![\\w.])"
 				+ Pattern.quote(writtenPrefix) + "(\\w+)", Pattern.CASE_INSENSITIVE);
 		return names.matcher(sql).replaceAll((match) -> {
-			String lead = match.group(1);
+			String precedingKeyword = match.group(1);
 			String name = match.group(2);
 			boolean relation = this.shards.containsKey(name) || this.views.containsKey(name);
-			boolean needsAlias = relation && lead != null
+			boolean needsAlias = relation && precedingKeyword != null
 					&& !ALIAS.matcher(sql).region(match.end(), sql.length()).lookingAt();
 			return Matcher
-				.quoteReplacement(Objects.toString(lead, "") + replace(name) + (needsAlias ? " as " + name : ""));
+				.quoteReplacement(Objects.toString(precedingKeyword, "") + replace(name) + (needsAlias ? " as " + name : ""));
 		});
 	}
 

@@ -117,7 +117,7 @@ final class StatementFunction {
 		Iterator<Typed> next = this.placeholders.iterator();
 		List<String> steps = SqlText.statements(names.inStatement(Pattern.compile("\\?")
 			.matcher(this.statement.text())
-			.replaceAll((mark) -> "\\$" + (this.parameters.indexOf(next.next()) + 2))));
+			.replaceAll((placeholder) -> "\\$" + (this.parameters.indexOf(next.next()) + 2))));
 		String sql = steps.get(steps.size() - 1);
 		// As calls of their own, Citus could commit these before the last step.
 		String locks = steps.subList(0, steps.size() - 1)

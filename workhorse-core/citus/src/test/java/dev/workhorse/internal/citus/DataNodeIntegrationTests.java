@@ -105,7 +105,7 @@ class DataNodeIntegrationTests extends AbstractClusterTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "north", "south" })
-	void handlerGivesWayToACallerThatCancelsItsJobAndWaitsForItsRowIn(String schema) {
+	void handlerRollsBackForACallerThatCancelsItsJobAndWaitsForItsRowIn(String schema) {
 		UUID row = UUID.randomUUID();
 		String update = "update " + schema + ".invoice set purchase = ? where id = ?";
 		CompletableFuture<Void> handlerHasRow = new CompletableFuture<>();

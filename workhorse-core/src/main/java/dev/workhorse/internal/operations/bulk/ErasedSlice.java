@@ -28,7 +28,7 @@ final class ErasedSlice {
 
 	private final Set<UUID> jobIds;
 
-	private final Set<UUID> heirs = new LinkedHashSet<>();
+	private final Set<UUID> remainingRelatives = new LinkedHashSet<>();
 
 	private int removed;
 
@@ -55,9 +55,9 @@ final class ErasedSlice {
 		}
 		changed.stream()
 			.filter((job) -> !this.jobIds.contains(job.id()))
-			.map(Changed::heirs)
-			.forEach(this.heirs::addAll);
-		return Stream.concat(this.jobIds.stream(), this.heirs.stream()).toList();
+			.map(Changed::remainingRelatives)
+			.forEach(this.remainingRelatives::addAll);
+		return Stream.concat(this.jobIds.stream(), this.remainingRelatives.stream()).toList();
 	}
 
 	/**
@@ -67,7 +67,7 @@ final class ErasedSlice {
 		return this.jobIds.size() - this.removed;
 	}
 
-	private record Changed(UUID id, boolean removed, @Nullable String criteria, List<UUID> heirs) {
+	private record Changed(UUID id, boolean removed, @Nullable String criteria, List<UUID> remainingRelatives) {
 	}
 
 }

@@ -44,8 +44,8 @@ public final class DeadLetters {
 	}
 
 	public Page<DeadLetter> list(DeadLetterFilter filter, @Nullable String after, int max) {
-		MapSqlParameterSource values = filtered(Listed.values(after, max), filter);
-		return Listed.page(this.transaction.queryMany(LIST_DEAD_LETTERS, values, DeadLetters::listed), max);
+		MapSqlParameterSource values = filtered(ListedRow.values(after, max), filter);
+		return ListedRow.page(this.transaction.queryMany(LIST_DEAD_LETTERS, values, DeadLetters::listed), max);
 	}
 
 	public List<DeadLetterGroup> groups(DeadLetterFilter filter) {
@@ -85,13 +85,14 @@ public final class DeadLetters {
 	}
 
 	private static MapSqlParameterSource grouping(DeadLetterFilter filter, boolean byCause, boolean onlyCauses) {
-		return filtered(new MapSqlParameterSource("max_scanned", Listed.MAX_SCANNED), filter)
+		return filtered(new MapSqlParameterSource("max_scanned", ListedRow.MAX_SCANNED), filter)
 			.addValue("by_cause", byCause)
 			.addValue("only_causes", onlyCauses);
 	}
 
 	public boolean areCountsCapped(DeadLetterFilter filter) {
-		MapSqlParameterSource values = filtered(new MapSqlParameterSource("max_scanned", Listed.MAX_SCANNED), filter);
+		MapSqlParameterSource values = filtered(new MapSqlParameterSource("max_scanned", ListedRow.MAX_SCANNED),
+				filter);
 		return !this.transaction.query(FIND_UNCOUNTED_LETTER, values, (row, index) -> true).isEmpty();
 	}
 
@@ -103,12 +104,12 @@ public final class DeadLetters {
 			.addValue("failed_until", SqlValues.utc(filter.failedUntil()), Types.TIMESTAMP_WITH_TIMEZONE);
 	}
 
-	private static Listed<DeadLetter> listed(ResultSet row, int index) throws SQLException {
-		DeadLetter letter = new DeadLetter(row.getObject("id", UUID.class), row.getString("queue"),
+	private static ListedRow<DeadLetter> listed(ResultSet row, int index) throws SQLException {
+		DeadLetter deadLetter = new DeadLetter(row.getObject("id", UUID.class), row.getString("queue"),
 				row.getString("type"), SqlValues.texts(row, "tags"), row.getInt("attempt"),
 				SqlValues.instant(row, "finished_at"), row.getString("error_type"), row.getString("error_message"),
 				row.getObject("redrive_of", UUID.class), redrivenAs(row), row.getObject("successor_id", UUID.class));
-		return Listed.of(row, letter, letter.failedAt(), letter.id());
+		return ListedRow.of(row, deadLetter, deadLetter.failedAt(), deadLetter.id());
 	}
 
 	static List<UUID> redrivenAs(ResultSet row) throws SQLException {

@@ -29,10 +29,12 @@ final class ErrorGroups {
 	}
 
 	static Excerpt<ErrorGroup> retrying(CallerTransaction transaction) {
-		List<Row> rows = transaction.queryMany(GROUP_RETRYING_JOBS,
-				new MapSqlParameterSource("max_scanned", Listed.MAX_SCANNED),
-				(row, index) -> new Row(group(row, SqlValues.instantOrNull(row, "next_attempt_at"), curve(row), 0,
-						row.getLong("postponements")), row.getBoolean("capped")));
+		List<Row> rows = transaction
+			.queryMany(
+					GROUP_RETRYING_JOBS, new MapSqlParameterSource("max_scanned", ListedRow.MAX_SCANNED), (row,
+							index) -> new Row(group(row, SqlValues.instantOrNull(row, "next_attempt_at"),
+									failuresPerMinute(row), 0, row.getLong("postponements")),
+									row.getBoolean("capped")));
 		return new Excerpt<>(rows.stream().map(Row::group).toList(), rows.stream().anyMatch(Row::capped));
 	}
 
@@ -44,24 +46,25 @@ final class ErrorGroups {
 		return group(row, null, List.of(), 0, 0);
 	}
 
-	private static ErrorGroup group(ResultSet row, @Nullable Instant nextAttemptAt, List<Long> curve, long held,
-			long postponements) throws SQLException {
+	private static ErrorGroup group(ResultSet row, @Nullable Instant nextAttemptAt, List<Long> failuresPerMinute,
+			long heldByFailureHandler, long postponements) throws SQLException {
 		return new Group(row.getString("type"), row.getString("error_name"), row.getString("error_type"),
 				row.getString("cause"), row.getString("error_message"), row.getLong("jobs"),
 				row.getInt("highest_attempt"), SqlValues.instant(row, "first_at"), SqlValues.instant(row, "latest_at"),
-				row.getObject("latest_id", UUID.class), nextAttemptAt, curve, held, postponements);
+				row.getObject("latest_id", UUID.class), nextAttemptAt, failuresPerMinute, heldByFailureHandler,
+				postponements);
 	}
 
-	private static List<Long> curve(ResultSet row) throws SQLException {
+	private static List<Long> failuresPerMinute(ResultSet row) throws SQLException {
 		Integer[] minutesAgo = (Integer[]) row.getArray("minutes_ago").getArray();
 		Long[] failures = (Long[]) row.getArray("failures").getArray();
-		long[] curve = new long[JobActivity.MINUTES];
+		long[] failuresPerMinute = new long[JobActivity.MINUTES];
 		for (int i = 0; i < minutesAgo.length; i++) {
-			if (minutesAgo[i] < curve.length) {
-				curve[curve.length - 1 - minutesAgo[i]] = failures[i];
+			if (minutesAgo[i] < failuresPerMinute.length) {
+				failuresPerMinute[failuresPerMinute.length - 1 - minutesAgo[i]] = failures[i];
 			}
 		}
-		return LongStream.of(curve).boxed().toList();
+		return LongStream.of(failuresPerMinute).boxed().toList();
 	}
 
 	private record Row(ErrorGroup group, boolean capped) {

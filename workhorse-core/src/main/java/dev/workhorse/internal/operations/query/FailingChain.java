@@ -25,7 +25,7 @@ public record FailingChain(@Nullable String schedule, String queue, ErrorGroup e
 
 	public static List<FailingChain> findAll(CallerTransaction transaction) {
 		return transaction.queryMany(FIND_FAILING_CHAINS,
-				new MapSqlParameterSource("min_setbacks", JobHolds.MANY_ATTEMPTS),
+				new MapSqlParameterSource("min_setbacks", BlockedReasons.MANY_ATTEMPTS),
 				(row, index) -> new FailingChain(row.getString("schedule"), row.getString("queue"),
 						ErrorGroups.superseded(row), row.getBoolean("keeps_failing")));
 	}

@@ -61,36 +61,36 @@ public final class KeyQueries {
 		return this.transaction
 			.query(EXPLAIN_KEY, new MapSqlParameterSource("key_hash", digest.bytes()),
 					(row, index) -> explain(key, digest,
-							new Held(holder(row), row.getBoolean("unstarted"), row.getBoolean("erased"),
+							new OwnerState(readHolder(row), row.getBoolean("unstarted"), row.getBoolean("erased"),
 									row.getBoolean("follow_up"))))
 			.stream()
 			.findFirst()
 			.orElseGet(() -> explain(key, digest, null));
 	}
 
-	private static KeyExplanation explain(EnqueueKey key, KeyDigest digest, @Nullable Held held) {
+	private static KeyExplanation explain(EnqueueKey key, KeyDigest digest, @Nullable OwnerState owner) {
 		Map<KeyMode, Forecast> forecasts = new EnumMap<>(KeyMode.class);
 		for (KeyMode mode : KeyMode.values()) {
-			forecasts.put(mode, (held != null) ? forecast(mode, held) : FREE);
+			forecasts.put(mode, (owner != null) ? forecast(mode, owner) : FREE);
 		}
-		return new KeyExplanation(key.scope(), key.preview(), digest.text(), (held != null) ? held.holder() : null,
+		return new KeyExplanation(key.scope(), key.preview(), digest.text(), (owner != null) ? owner.holder() : null,
 				forecasts);
 	}
 
-	private static Holder holder(ResultSet row) throws SQLException {
+	private static Holder readHolder(ResultSet row) throws SQLException {
 		return new Holder(row.getObject("id", UUID.class), row.getString("key_mode"),
 				JobState.of(row.getString("state")), SqlValues.instant(row, "created_at"),
 				SqlValues.instant(row, "key_expires_at"), row.getBoolean("live"));
 	}
 
-	private static Forecast forecast(KeyMode mode, Held held) {
-		boolean sameMode = mode.label().equals(held.holder().mode());
-		boolean pending = sameMode && mode == KeyMode.DEBOUNCE && held.unstarted();
-		if (!held.holder().live() && !pending) {
+	private static Forecast forecast(KeyMode mode, OwnerState owner) {
+		boolean sameMode = mode.label().equals(owner.holder().mode());
+		boolean pending = sameMode && mode == KeyMode.DEBOUNCE && owner.unstarted();
+		if (!owner.holder().live() && !pending) {
 			return FREE;
 		}
 		if (mode == KeyMode.DEBOUNCE) {
-			String answer = (sameMode) ? debounced(held) : nonReplaceable(NonReplaceableReason.INCOMPATIBLE_KEY_MODE);
+			String answer = (sameMode) ? debounced(owner) : nonReplaceable(NonReplaceableReason.INCOMPATIBLE_KEY_MODE);
 			return new Forecast(answer, answer);
 		}
 		if (!sameMode) {
@@ -98,15 +98,15 @@ public final class KeyQueries {
 		}
 		String repeat = ((mode == KeyMode.THROTTLE) ? EnqueueOutcome.COALESCED : EnqueueOutcome.REPLAYED).label();
 		// An erased job has no content that a request could differ from.
-		return new Forecast(repeat, (held.erased()) ? repeat : "conflict");
+		return new Forecast(repeat, (owner.erased()) ? repeat : "conflict");
 	}
 
-	private static String debounced(Held held) {
-		if (held.unstarted()) {
-			return (held.followUp() || held.holder().live()) ? EnqueueOutcome.REPLACED.label()
+	private static String debounced(OwnerState owner) {
+		if (owner.unstarted()) {
+			return (owner.followUp() || owner.holder().live()) ? EnqueueOutcome.REPLACED.label()
 					: nonReplaceable(NonReplaceableReason.WINDOW_ELAPSED_PENDING);
 		}
-		return (held.followUp() && !held.erased()) ? EnqueueOutcome.ACCEPTED.label()
+		return (owner.followUp() && !owner.erased()) ? EnqueueOutcome.ACCEPTED.label()
 				: nonReplaceable(NonReplaceableReason.NOT_PENDING);
 	}
 
@@ -127,12 +127,12 @@ public final class KeyQueries {
 				new MapSqlParameterSource("hashes", SqlArrays.of("bytea", hashes.toArray())), KeyQueries::liveKey);
 	}
 
-	public boolean isHeldBy(UUID jobId, EnqueueKey key) {
+	public boolean isOwnedBy(UUID jobId, EnqueueKey key) {
 		Object[] hashes = { this.hasher.digest(KeySpace.ENQUEUE, key).bytes() };
 		return this.transaction
 			.query(FIND_KEYS, new MapSqlParameterSource("hashes", SqlArrays.of("bytea", hashes)), KeyQueries::liveKey)
 			.stream()
-			.anyMatch((held) -> held.jobId().equals(jobId));
+			.anyMatch((found) -> found.jobId().equals(jobId));
 	}
 
 	/**
@@ -153,7 +153,7 @@ public final class KeyQueries {
 				SqlValues.instantOrNull(row, "key_expires_at"));
 	}
 
-	private record Held(Holder holder, boolean unstarted, boolean erased, boolean followUp) {
+	private record OwnerState(Holder holder, boolean unstarted, boolean erased, boolean followUp) {
 	}
 
 }

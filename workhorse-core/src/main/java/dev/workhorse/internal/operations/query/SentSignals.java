@@ -29,20 +29,20 @@ public final class SentSignals {
 
 	public Page<SentSignal> list(UUID jobId, @Nullable String after, int max) {
 		List<Row> rows = this.transaction.query(LIST_SENT_SIGNALS,
-				Listed.values(after, max).addValue("job_id", jobId).addValue("max_bytes", HeapShare.PAGE),
+				ListedRow.values(after, max).addValue("job_id", jobId).addValue("max_bytes", HeapShare.PAGE),
 				(row, index) -> new Row(read(row), row.getBoolean("fills_page")));
-		return Listed.page(rows.stream().map(Row::signal).toList(),
+		return ListedRow.page(rows.stream().map(Row::signal).toList(),
 				(rows.stream().anyMatch(Row::fillsPage)) ? rows.size() : max);
 	}
 
-	private static Listed<SentSignal> read(ResultSet row) throws SQLException {
+	private static ListedRow<SentSignal> read(ResultSet row) throws SQLException {
 		SentSignal signal = new StoredSignal(row.getString("signal"), SqlValues.instant(row, "emitted_at"),
 				row.getString("by"), row.getString("reason"), row.getString("payload"), row.getString("step"),
 				row.getBoolean("discarded"), row.getString("discard_message"));
-		return Listed.of(row, signal, signal.at(), row.getObject("id", UUID.class));
+		return ListedRow.of(row, signal, signal.at(), row.getObject("id", UUID.class));
 	}
 
-	private record Row(Listed<SentSignal> signal, boolean fillsPage) {
+	private record Row(ListedRow<SentSignal> signal, boolean fillsPage) {
 	}
 
 	private record StoredSignal(String signal, Instant at, @Nullable String by, @Nullable String reason, String payload,

@@ -32,10 +32,10 @@ public final class SignalWaits {
 	}
 
 	public Page<SignalWait> list(@Nullable String after, int max) {
-		MapSqlParameterSource values = Listed.values(after, max).addValue("nil", new UUID(0, 0));
-		return Listed.page(this.transaction.query(LIST_SIGNAL_WAITS, values, (row, index) -> {
+		MapSqlParameterSource values = ListedRow.values(after, max).addValue("nil", new UUID(0, 0));
+		return ListedRow.page(this.transaction.query(LIST_SIGNAL_WAITS, values, (row, index) -> {
 			SignalWait wait = read(row, index);
-			return Listed.of(row, wait, wait.since(), wait.jobId());
+			return ListedRow.of(row, wait, wait.since(), wait.jobId());
 		}), max);
 	}
 

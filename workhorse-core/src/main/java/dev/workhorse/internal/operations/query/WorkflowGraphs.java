@@ -46,13 +46,14 @@ public final class WorkflowGraphs {
 
 	private final int maxRows;
 
-	public WorkflowGraphs(CallerTransaction transaction, Function<Collection<UUID>, Map<UUID, List<JobHold>>> holds) {
-		this(transaction, holds, LinkQueries.MAX_WALKED, MAX_ROWS);
+	public WorkflowGraphs(CallerTransaction transaction,
+			Function<Collection<UUID>, Map<UUID, List<JobHold>>> blockedReasons) {
+		this(transaction, blockedReasons, LinkQueries.MAX_WALKED, MAX_ROWS);
 	}
 
-	public WorkflowGraphs(CallerTransaction transaction, Function<Collection<UUID>, Map<UUID, List<JobHold>>> holds,
-			int maxWalked, int maxRows) {
-		this.jobs = new WorkflowJobs(transaction, holds);
+	public WorkflowGraphs(CallerTransaction transaction,
+			Function<Collection<UUID>, Map<UUID, List<JobHold>>> blockedReasons, int maxWalked, int maxRows) {
+		this.jobs = new WorkflowJobs(transaction, blockedReasons);
 		this.maxWalked = maxWalked;
 		this.maxRows = maxRows;
 	}

@@ -25,7 +25,7 @@ import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Reads the jobs of workflows, with their {@link JobHolds}.
+ * Reads the jobs of workflows, with their {@link BlockedReasons}.
  */
 final class WorkflowJobs {
 
@@ -36,11 +36,11 @@ final class WorkflowJobs {
 
 	private final CallerTransaction transaction;
 
-	private final Function<Collection<UUID>, Map<UUID, List<JobHold>>> holds;
+	private final Function<Collection<UUID>, Map<UUID, List<JobHold>>> blockedReasons;
 
-	WorkflowJobs(CallerTransaction transaction, Function<Collection<UUID>, Map<UUID, List<JobHold>>> holds) {
+	WorkflowJobs(CallerTransaction transaction, Function<Collection<UUID>, Map<UUID, List<JobHold>>> blockedReasons) {
 		this.transaction = transaction;
-		this.holds = holds;
+		this.blockedReasons = blockedReasons;
 	}
 
 	/**
@@ -49,10 +49,10 @@ final class WorkflowJobs {
 	Map<UUID, WorkflowJob> describe(Collection<UUID> jobIds) {
 		Map<UUID, WorkflowJob> jobs = new HashMap<>();
 		if (!jobIds.isEmpty()) {
-			Map<UUID, List<JobHold>> holds = holds(jobIds);
+			Map<UUID, List<JobHold>> blockedReasons = blockedReasons(jobIds);
 			MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(jobIds))
 				.addValue("max_message", MAX_MESSAGE);
-			query(DESCRIBE_WORKFLOW_JOBS, values, (row, index) -> read(row, holds))
+			query(DESCRIBE_WORKFLOW_JOBS, values, (row, index) -> read(row, blockedReasons))
 				.forEach((job) -> jobs.put(job.id(), job));
 		}
 		return jobs;
@@ -67,20 +67,20 @@ final class WorkflowJobs {
 				(session) -> session.with(Settings.LIKE_WORKER, () -> session.jdbc().query(statement, values, row)));
 	}
 
-	Map<UUID, List<JobHold>> holds(Collection<UUID> jobIds) {
+	Map<UUID, List<JobHold>> blockedReasons(Collection<UUID> jobIds) {
 		List<UUID> ids = List.copyOf(jobIds);
 		Map<UUID, List<JobHold>> found = new HashMap<>();
 		for (int from = 0; from < ids.size(); from += Bounds.MAX_PAGE) {
-			found.putAll(this.holds.apply(ids.subList(from, Math.min(ids.size(), from + Bounds.MAX_PAGE))));
+			found.putAll(this.blockedReasons.apply(ids.subList(from, Math.min(ids.size(), from + Bounds.MAX_PAGE))));
 		}
 		return found;
 	}
 
-	private static WorkflowJob read(ResultSet row, Map<UUID, List<JobHold>> holds) throws SQLException {
+	private static WorkflowJob read(ResultSet row, Map<UUID, List<JobHold>> blockedReasons) throws SQLException {
 		UUID id = row.getObject("id", UUID.class);
 		return new Described(id, row.getString("queue"), row.getString("type"), JobState.of(row.getString("state")),
-				SqlValues.instant(row, "created_at"), holds.getOrDefault(id, List.of()), row.getString("error_type"),
-				SqlValues.excerpt(row, "error_message"));
+				SqlValues.instant(row, "created_at"), blockedReasons.getOrDefault(id, List.of()),
+				row.getString("error_type"), SqlValues.excerpt(row, "error_message"));
 	}
 
 	private record Described(UUID id, String queue, String type, JobState state, Instant createdAt, List<JobHold> holds,

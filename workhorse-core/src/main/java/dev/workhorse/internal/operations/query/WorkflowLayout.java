@@ -31,7 +31,7 @@ final class WorkflowLayout {
 	private static final int MIN_FOLDED_STEPS = 5;
 
 	/** What the jobs of a node have in common. The first that fits the stage applies. */
-	private static final List<Function<Vertex, List<?>>> FOLDINGS = List.of(
+	private static final List<Function<Vertex, List<?>>> GROUPING_KEYS = List.of(
 			(vertex) -> Arrays.asList(vertex.type, vertex.groupId, vertex.parentId,
 					(vertex.groupId != null || vertex.parentId != null) ? null : vertex.sources()),
 			(vertex) -> Arrays.asList(vertex.type, vertex.groupId), (vertex) -> Arrays.asList(vertex.type),
@@ -152,9 +152,9 @@ final class WorkflowLayout {
 			.sorted(Comparator
 				.comparing((Vertex vertex) -> vertex.sources().stream().min(UUID::compareTo).orElse(vertex.id)))
 			.toList();
-		return FOLDINGS.stream()
-			.map((folding) -> List.copyOf(ordered.stream()
-				.collect(Collectors.groupingBy(folding, LinkedHashMap::new, Collectors.toList()))
+		return GROUPING_KEYS.stream()
+			.map((groupingKey) -> List.copyOf(ordered.stream()
+				.collect(Collectors.groupingBy(groupingKey, LinkedHashMap::new, Collectors.toList()))
 				.values()))
 			.filter((nodes) -> nodes.size() <= MAX_NODES_PER_STAGE)
 			.findFirst()

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
-import dev.workhorse.internal.link.Waiters;
+import dev.workhorse.internal.link.BlockedDependents;
 import dev.workhorse.internal.recurring.RecoveredOccurrences;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlStatement;
@@ -37,12 +37,12 @@ final class RecoveredJobs {
 	 * Hold jobs that the session has just made live, and the waiters that need them.
 	 * @param queues the queues of the jobs
 	 */
-	void admit(Session session, List<UUID> jobIds, Collection<String> queues) {
+	void finishRecovery(Session session, List<UUID> jobIds, Collection<String> queues) {
 		SchemaJdbc jdbc = session.jdbc();
 		Set<String> toWake = new HashSet<>(queues);
-		new Waiters(jdbc).holdAgain(jdbc.query(FIND_WAITERS_TO_HOLD, JobIds.of(jobIds), JobIds::read));
+		new BlockedDependents(jdbc).blockAgain(jdbc.query(FIND_WAITERS_TO_HOLD, JobIds.of(jobIds), JobIds::read));
 		// A caller's transaction may be long, and would keep all schedules from firing.
-		if (RecoveredOccurrences.hold(jdbc, jobIds) && session.isOwn()) {
+		if (RecoveredOccurrences.block(jdbc, jobIds) && session.isOwn()) {
 			toWake.addAll(RecoveredOccurrences.releaseInTransaction(jdbc));
 		}
 		this.transaction.afterCommit(() -> {

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 
-import dev.workhorse.internal.key.Rounds;
+import dev.workhorse.internal.key.RetryRounds;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.Session;
@@ -44,7 +44,7 @@ final class RecoveryLock {
 		// Retention decides from a snapshot, so it would remove a job that is live again.
 		jdbc.holdOff("maintenance");
 		return session.allOrNothing(() -> {
-			for (int round = 0; round < Rounds.MAX; round++) {
+			for (int round = 0; round < RetryRounds.MAX; round++) {
 				try {
 					RecoveryLock lock = new RecoveryLock(jdbc);
 					lock.add(jobIds);

@@ -13,7 +13,7 @@ import dev.workhorse.EnqueueKey;
 import dev.workhorse.internal.key.KeyDigest;
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.key.KeySpace;
-import dev.workhorse.internal.key.Rounds;
+import dev.workhorse.internal.key.RetryRounds;
 import dev.workhorse.internal.sql.AuditValues;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
@@ -73,7 +73,7 @@ public final class Redrives {
 			.toList();
 		MapSqlParameterSource values = values(jobIds, requests, audit).addValue("in_bulk", true);
 		return RecoveryLock.run(session, jobIds,
-				(lock) -> startOver(session, values).stream().filter(Answer::created).map(Answer::letter).toList());
+				(lock) -> startOver(session, values).stream().filter(Answer::created).map(Answer::deadLetter).toList());
 	}
 
 	public Redrive redrive(UUID jobId, String requestId, Audit audit) {
@@ -98,7 +98,7 @@ public final class Redrives {
 	}
 
 	private Answer decide(Session session, UUID jobId, MapSqlParameterSource values) {
-		for (int round = 0; round < Rounds.MAX; round++) {
+		for (int round = 0; round < RetryRounds.MAX; round++) {
 			Answer answer = startOver(session, values).get(0);
 			if (answer.job() != null) {
 				return answer;
@@ -107,7 +107,7 @@ public final class Redrives {
 				throw new NotADeadLetterException(jobId, answer.newer());
 			}
 			if (answer.obstacle() != null) {
-				throw new NotADeadLetterException(Obstacles.of(answer.obstacle()), jobId);
+				throw new NotADeadLetterException(RecoveryObstacles.of(answer.obstacle()), jobId);
 			}
 			if (!answer.wanted()) {
 				throw new NotADeadLetterException(jobId);
@@ -122,14 +122,14 @@ public final class Redrives {
 		List<Answer> created = answers.stream().filter(Answer::created).toList();
 		if (!created.isEmpty()) {
 			List<UUID> jobs = created.stream().map((answer) -> Objects.requireNonNull(answer.job())).toList();
-			MapSqlParameterSource pairs = JobIds.of(created.stream().map(Answer::letter).toList())
+			MapSqlParameterSource pairs = JobIds.of(created.stream().map(Answer::deadLetter).toList())
 				.addValue("new_ids", SqlArrays.uuid(jobs));
 			jdbc.update(PASS_KEYS_ON, pairs);
 			if (created.stream().anyMatch(Answer::recurs)) {
 				jdbc.query(PASS_SCHEDULES_ON, pairs, (row, index) -> true);
 			}
 			jdbc.update(COPY_LINKS, pairs);
-			this.recovered.admit(session, jobs,
+			this.recovered.finishRecovery(session, jobs,
 					created.stream().map((answer) -> Objects.requireNonNull(answer.queue())).toList());
 		}
 		return answers;
@@ -147,7 +147,7 @@ public final class Redrives {
 	 * @param newer the job that has taken over
 	 * @param obstacle what else prevents the redrive
 	 */
-	private record Answer(UUID letter, @Nullable UUID job, @Nullable String queue, boolean recurs, UUID redriveOf,
+	private record Answer(UUID deadLetter, @Nullable UUID job, @Nullable String queue, boolean recurs, UUID redriveOf,
 			boolean wanted, @Nullable UUID newer, @Nullable String obstacle) {
 
 		static Answer read(ResultSet row, int index) throws SQLException {

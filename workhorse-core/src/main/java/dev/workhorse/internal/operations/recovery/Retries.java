@@ -69,7 +69,7 @@ public final class Retries {
 			}
 			state.requireDeadLetter();
 			List<UUID> group = lockGroup(session.jdbc(), lock, named, (state.dismissed()) ? jobId : NO_JOB);
-			revive(session, group, request);
+			makeLiveAgain(session, group, request);
 			return new Retried(group);
 		}));
 	}
@@ -92,7 +92,7 @@ public final class Retries {
 				Set<UUID> counted = (relatives.isEmpty()) ? Set.of()
 						: repeated(states(session.jdbc(), relatives, request, true));
 				inOrder.addAll(relatives);
-				revive(session, List.copyOf(inOrder), request);
+				makeLiveAgain(session, List.copyOf(inOrder), request);
 				inOrder.removeAll(counted);
 			}
 			return new Slice(List.copyOf(inOrder), repeated(states));
@@ -137,12 +137,13 @@ public final class Retries {
 		return group;
 	}
 
-	private void revive(Session session, List<UUID> group, Request request) {
+	private void makeLiveAgain(Session session, List<UUID> group, Request request) {
 		SchemaJdbc jdbc = session.jdbc();
 		MapSqlParameterSource values = request.values(group);
 		jdbc.update(RESTART_WAITS, values);
 		jdbc.update(RESUME_PARENTS, values);
-		this.recovered.admit(session, group, jdbc.query(RETRY_JOBS, values, (row, index) -> row.getString("queue")));
+		this.recovered.finishRecovery(session, group,
+				jdbc.query(RETRY_JOBS, values, (row, index) -> row.getString("queue")));
 	}
 
 	/**
@@ -189,7 +190,7 @@ public final class Retries {
 				throw new NotADeadLetterException(this.id);
 			}
 			if (this.obstacle != null) {
-				throw new NotADeadLetterException(Obstacles.of(this.obstacle), this.id);
+				throw new NotADeadLetterException(RecoveryObstacles.of(this.obstacle), this.id);
 			}
 		}
 

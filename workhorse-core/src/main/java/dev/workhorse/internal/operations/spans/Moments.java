@@ -27,7 +27,7 @@ final class Moments {
 
 	static List<Moment> complete(List<Moment> stored) {
 		List<Moment> moments = new ArrayList<>();
-		Instant fencesTrueFrom = stored.get(0).at();
+		Instant fencesMatchClockFrom = stored.get(0).at();
 		for (Moment moment : stored) {
 			int last = moments.size() - 1;
 			Moment before = (last < 0) ? moment : moments.get(last);
@@ -37,10 +37,10 @@ final class Moments {
 				moments.add(moment.with(null, null));
 			}
 			else {
-				moments.add(moment.with(moment.attempt(), start(moment, fencesTrueFrom)));
+				moments.add(moment.with(moment.attempt(), start(moment, fencesMatchClockFrom)));
 			}
 			if (moment.is("retried")) {
-				fencesTrueFrom = moment.at().plus(RETRY_MARGIN);
+				fencesMatchClockFrom = moment.at().plus(RETRY_MARGIN);
 			}
 		}
 		numberSuspensions(moments);
@@ -59,12 +59,12 @@ final class Moments {
 
 	// The earliest releases counted their fences, and a wait that was suspended again has
 	// the fence of a later claim.
-	private static @Nullable Instant start(Moment moment, Instant fencesTrueFrom) {
+	private static @Nullable Instant start(Moment moment, Instant fencesMatchClockFrom) {
 		Instant fence = moment.fencedAt();
 		if (moment.startedAt() != null || fence == null) {
 			return moment.startedAt();
 		}
-		if (fence.isBefore(fencesTrueFrom) || fence.isAfter(moment.at().plus(FENCE_DRIFT))) {
+		if (fence.isBefore(fencesMatchClockFrom) || fence.isAfter(moment.at().plus(FENCE_DRIFT))) {
 			return null;
 		}
 		return (fence.isAfter(moment.at())) ? moment.at() : fence;

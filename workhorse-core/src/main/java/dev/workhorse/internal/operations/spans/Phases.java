@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class Phases {
 
 	/** The waits that an operator's "run now" ends. */
-	private static final Set<String> TIMED = Set.of("scheduled", "backoff", "postponed", "sleep");
+	private static final Set<String> TIMED_WAITS = Set.of("scheduled", "backoff", "postponed", "sleep");
 
 	private final List<Span> spans = new ArrayList<>();
 
@@ -49,7 +49,7 @@ final class Phases {
 		if (capped) {
 			phases.waits.add(0, new Wait(Span.UNKNOWN, null, null, false));
 		}
-		moments.stream().skip(1).filter((moment) -> !moment.is("prerequisites")).forEach(phases::reach);
+		moments.stream().skip(1).filter((moment) -> !moment.is("prerequisites")).forEach(phases::advanceTo);
 		return phases.spans;
 	}
 
@@ -68,7 +68,7 @@ final class Phases {
 		return new Wait("scheduled", null, this.accepted.dueAt(), false);
 	}
 
-	private void reach(Moment moment) {
+	private void advanceTo(Moment moment) {
 		boolean present = moment.equals(this.moments.get(this.moments.size() - 1)) && moment.open();
 		if (present) {
 			adoptPresentState(moment);
@@ -84,10 +84,10 @@ final class Phases {
 				// It has overwritten the job's first due time.
 				this.waits.replaceAll((wait) -> (wait.equals(firstDelay())) ? wait.until(null) : wait);
 			}
-			add((passWaits(moment.at(), false)) ? queued(moment.at()) : Span.UNKNOWN, null, moment.at());
+			add((addWaitsUntil(moment.at(), false)) ? queued(moment.at()) : Span.UNKNOWN, null, moment.at());
 		}
 		if (present) {
-			openLast();
+			leaveLastSpanOpen();
 		}
 		planWaits(moment);
 	}
@@ -100,7 +100,7 @@ final class Phases {
 		Instant due = now.dueAt();
 		this.waits.replaceAll((wait) -> {
 			if (now.is("waiting")) {
-				return (wait.until() != null || TIMED.contains(wait.kind())) ? wait
+				return (wait.until() != null || TIMED_WAITS.contains(wait.kind())) ? wait
 						: new Wait(wait.kind(), wait.name(), null, true);
 			}
 			boolean lacksEnd = wait.until() == null && !wait.kind().equals("prerequisites");
@@ -110,7 +110,7 @@ final class Phases {
 
 	private void run(Moment end) {
 		Instant start = end.startedAt();
-		boolean known = passWaits((start != null) ? start : end.at(), true);
+		boolean known = addWaitsUntil((start != null) ? start : end.at(), true);
 		if (start != null) {
 			Instant since = end.postponedSince();
 			if (since != null && !since.isBefore(this.cursor) && since.isBefore(start)) {
@@ -130,7 +130,7 @@ final class Phases {
 	 * @param ran whether the job is known to have run by then
 	 * @return whether their end is known
 	 */
-	private boolean passWaits(Instant limit, boolean ran) {
+	private boolean addWaitsUntil(Instant limit, boolean ran) {
 		for (Wait wait : this.waits) {
 			Instant until = wait.until();
 			boolean outlasts = wait.open() || (until != null && until.isAfter(limit));
@@ -171,9 +171,9 @@ final class Phases {
 		switch (moment.kind()) {
 			case "unbegun" -> {
 			}
-			case "run-now" -> this.waits.removeIf((wait) -> TIMED.contains(wait.kind()));
+			case "run-now" -> this.waits.removeIf((wait) -> TIMED_WAITS.contains(wait.kind()));
 			case "rescheduled", "replaced" -> {
-				this.waits.removeIf((wait) -> TIMED.contains(wait.kind()));
+				this.waits.removeIf((wait) -> TIMED_WAITS.contains(wait.kind()));
 				this.waits.add(0, new Wait("scheduled", null, moment.dueAt(), false));
 			}
 			case "retried" -> {
@@ -206,7 +206,7 @@ final class Phases {
 		this.cursor = until;
 	}
 
-	private void openLast() {
+	private void leaveLastSpanOpen() {
 		int last = this.spans.size() - 1;
 		if (last >= 0 && this.spans.get(last).ending() == null && !this.spans.get(last).kind().equals("dead-letter")) {
 			this.spans.set(last, this.spans.get(last).opened());

@@ -77,7 +77,7 @@ class BulkActionsIntegrationTests extends AbstractRecoveryTests {
 	}
 
 	@Test
-	void removesTheNextJobOfAKeyBeforeTheRunningParentThatHoldsIt() {
+	void removesTheNextJobOfAKeyBeforeTheRunningParentThatBlocksIt() {
 		EnqueueOptions ordered = EnqueueOptions.defaults().concurrencyKey("k");
 		UUID parent = this.node.queue().enqueue("parent", "first", ordered);
 		UUID next = this.node.queue().enqueue("work", "second", ordered);

@@ -69,7 +69,7 @@ class BulkEligibilityIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void recoveredOccurrencesKeepTheirTurns() {
+	void blockedOccurrenceCannotBeRescheduledOrRunNow() {
 		this.node.recurringJobs().put("report", "call", "report", Recurrence.every(HOUR));
 		UUID first = runOccurrence("report");
 		UUID second = runOccurrence("report");
@@ -99,7 +99,7 @@ class BulkEligibilityIntegrationTests extends AbstractStoreTests {
 
 	@ParameterizedTest
 	@MethodSource
-	void recoveryLeavesLettersThatAreDismissedOrRedriven(BulkAction action) {
+	void recoveryLeavesDeadLettersThatAreDismissedOrRedriven(BulkAction action) {
 		UUID open = enqueueAndRun("call");
 		UUID dismissed = enqueueAndRun("call");
 		UUID redriven = enqueueAndRun("call");
@@ -108,7 +108,7 @@ class BulkEligibilityIntegrationTests extends AbstractStoreTests {
 		assertThat(prepare(action, open, dismissed, redriven).total()).isOne();
 	}
 
-	static Stream<BulkAction> recoveryLeavesLettersThatAreDismissedOrRedriven() {
+	static Stream<BulkAction> recoveryLeavesDeadLettersThatAreDismissedOrRedriven() {
 		return Stream.of(BulkAction.retry(), BulkAction.redrive(), BulkAction.dismiss());
 	}
 

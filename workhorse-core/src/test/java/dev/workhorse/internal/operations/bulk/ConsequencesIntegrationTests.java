@@ -65,7 +65,7 @@ class ConsequencesIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void waiterStartsOnlyIfItIsLeftWithNothingToWaitFor() {
+	void dependentStartsOnlyIfItIsLeftWithNothingToWaitFor() {
 		UUID first = enqueue("work", LATER);
 		UUID second = enqueue("work", LATER);
 		enqueue("call", NOW.afterEnd(first, second));
@@ -74,13 +74,13 @@ class ConsequencesIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void waiterThatEndsTooDoesNotStart() {
+	void dependentThatEndsTooDoesNotStart() {
 		UUID first = enqueue("work", LATER);
 		assertThat(consequences(BulkAction.cancel(), first, enqueue("call", NOW.afterEnd(first)))).isEmpty();
 	}
 
 	@Test
-	void freedWaiterFailsIfARequiredJobHasFailed() {
+	void freedDependentFailsIfARequiredJobHasFailed() {
 		UUID first = enqueue("work", LATER);
 		enqueue("work", NOW.after(enqueueAndRun("call")).afterEnd(first));
 		assertThat(consequences(BulkAction.cancel(), first)).containsExactly("1 failed [work]");

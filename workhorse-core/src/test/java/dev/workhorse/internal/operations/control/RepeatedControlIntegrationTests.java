@@ -57,7 +57,7 @@ class RepeatedControlIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void pauseThatHasEndedCannotBeResumedAndHoldsNoJob() {
+	void pauseThatHasEndedCannotBeResumedAndBlocksNoJob() {
 		addNode("node", "work", "alive_until = 'infinity'");
 		this.jobs.pause("default", START.plus(HOUR), ADA);
 		UUID job = enqueue("work", NOW);
@@ -168,7 +168,7 @@ class RepeatedControlIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void releaseOfAHandlerThatDoesNotLingerIsNotRecorded() {
+	void releaseIsNotRecordedWithoutALingeringHandler() {
 		UUID job = enqueueAndRun("work");
 		assertThat(this.jobs.releaseLingeringHandlers(job, ADA)).isFalse();
 		assertThat(this.jobs.timeline(job)).extracting(TimelineEntry::kind).doesNotContain("handler-released");

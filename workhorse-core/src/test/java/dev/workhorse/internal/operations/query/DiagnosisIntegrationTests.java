@@ -114,7 +114,7 @@ class DiagnosisIntegrationTests extends AbstractRecoveryTests {
 	}
 
 	@Test
-	void eachLimitIsNamedOnlyWhereItHoldsAJob() {
+	void eachLimitIsNamedOnlyWhereItBlocksAJob() {
 		CountDownLatch finish = new CountDownLatch(1);
 		List<String> limits = List.of("concurrency", "total-concurrency", "concurrency-per-key", "ordered",
 				"rate-limit", "rate-limit-per-key");

@@ -39,7 +39,7 @@ class OpenWorkflowRulesIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void waiterThatFailedByItselfIsNotListed() {
+	void dependentThatFailedByItselfIsNotListed() {
 		UUID required = enqueue("call", LATER);
 		enqueue("work", NOW.after(required).deadline(START.plusSeconds(1)));
 		advanceAndRun(Duration.ofMinutes(1));
@@ -84,7 +84,7 @@ class OpenWorkflowRulesIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void waiterWhosePrerequisitesHaveEndedIsListedUntilItsCheck() {
+	void dependentWhosePrerequisitesHaveEndedIsListedUntilItsCheck() {
 		UUID group = this.workflows.enqueueGroup(new EnqueueRequest("work", "callback"), List.of()).jobId();
 		assertThat(listed()).containsExactly(group);
 	}

@@ -123,7 +123,7 @@ class ShownFailuresIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void groupCountsTheLettersThatAFailureHandlerHolds() {
+	void groupCountsTheDeadLettersThatAFailureHandlerBlocks() {
 		handle(HandlerDefinition.of("parent", String.class, (text, job) -> call(text)).asFailureHandler());
 		runParent("parent", "call");
 		enqueueAndRun("call");

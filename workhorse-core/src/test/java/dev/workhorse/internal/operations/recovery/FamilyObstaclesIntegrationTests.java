@@ -216,7 +216,7 @@ class FamilyObstaclesIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void letterThatWasRedrivenIsNotRedrivenAgainOnceItsKeyHasPassedOn() {
+	void deadLetterThatWasRedrivenIsNotRedrivenAgainOnceItsKeyHasPassedOn() {
 		UUID letter = invoke("call", InvokeOptions.dedupeKey("k"));
 		runDue();
 		UUID redrive = Recovery.REDRIVE.one(this.jobs, letter);
@@ -237,7 +237,7 @@ class FamilyObstaclesIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void redriveDoesNotGiveWayToALaterRedriveOfItsDeadLetter() {
+	void redriveIsNotSupersededByALaterRedriveOfItsDeadLetter() {
 		UUID letter = enqueueAndRun("call");
 		UUID earlier = Recovery.REDRIVE.one(this.jobs, letter);
 		Recovery.REDRIVE.one(this.jobs, letter);

@@ -54,7 +54,7 @@ class OldSnapshotActionsIntegrationTests extends AbstractStoreTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void recoveryFailsIfAWaiterWasReleasedSince(Recovery recovery) {
+	void recoveryFailsIfADependentWasReleasedSince(Recovery recovery) {
 		UUID letter = enqueueAndRun("call");
 		UUID waiter = enqueue("work", LATER.afterEnd(letter));
 		assertConflict(Isolation.REPEATABLE_READ, this::runDue, () -> recovery.one(this.jobs, letter));

@@ -71,7 +71,7 @@ class RecoverOccurrencesIntegrationTests extends AbstractRecoveryTests {
 	}
 
 	@Test
-	void occurrenceInBackoffGivesWayAndContinuesLater() {
+	void occurrenceInBackoffLetsTheNextOneRunAndContinuesLater() {
 		failThreeTimes(HOURLY);
 		this.failure = new RetryLaterException("Busy", Duration.ofMinutes(70));
 		Recovery.RETRY.all(this.jobs);
@@ -122,7 +122,7 @@ class RecoverOccurrencesIntegrationTests extends AbstractRecoveryTests {
 	}
 
 	@Test
-	void heldOccurrenceDoesNotBlockTheRunThatItWaitsFor() {
+	void blockedOccurrenceDoesNotBlockTheRunThatItWaitsFor() {
 		UUID dead = failThreeTimes(HOURLY.concurrencyKey("ada")).get(0);
 		database.transaction().executeWithoutResult((status) -> Recovery.RETRY.one(this.jobs, dead));
 		// The next run comes due before a node has released the retried one.

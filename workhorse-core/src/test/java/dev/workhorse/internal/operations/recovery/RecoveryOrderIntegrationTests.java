@@ -184,7 +184,7 @@ class RecoveryOrderIntegrationTests extends AbstractRecoveryTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void bulkRecoverySkipsALetterThatIsSentAgainAfterItWasListed(Recovery recovery) {
+	void bulkRecoverySkipsADeadLetterThatIsSentAgainAfterItWasListed(Recovery recovery) {
 		UUID old = this.node.queue().enqueue("call", "old", EnqueueOptions.idempotencyKey("key"));
 		runDue();
 		CompletableFuture<Long> recovered = database.transaction().execute((status) -> {

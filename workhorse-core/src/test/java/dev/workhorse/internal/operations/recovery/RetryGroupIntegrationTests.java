@@ -169,7 +169,7 @@ class RetryGroupIntegrationTests extends AbstractStoreTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "call", "busy", "nap" })
-	void waiterThatHasBegunIsNotHeldForARetriedPrerequisite(String type) {
+	void dependentThatHasBegunIsNotBlockedForARetriedPrerequisite(String type) {
 		UUID first = enqueue("call", NOW);
 		UUID waiter = run(type, TWICE.afterEnd(first));
 		this.jobs.runNow(waiter, ADA);
@@ -178,7 +178,7 @@ class RetryGroupIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void releasedWaiterWithoutAKeyIsHeldAgainAlthoughALaterOneHasBegun() {
+	void releasedDependentWithoutAKeyIsBlockedAgainAlthoughALaterOneHasBegun() {
 		UUID first = enqueue("call", NOW);
 		UUID waiter = enqueue("work", LATER.afterEnd(first));
 		run("call", TWICE.afterEnd(first));
@@ -188,7 +188,7 @@ class RetryGroupIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void recoveredWaiterIsHeldAlthoughALaterOneOfItsKeyCannotBe() {
+	void recoveredDependentIsBlockedAlthoughALaterOneOfItsKeyCannotBe() {
 		UUID first = enqueue("call", NOW);
 		UUID waiter = enqueue("work", NOW.after(first).concurrencyKey("ada"));
 		run("call", TWICE.afterEnd(first).concurrencyKey("ada"));
@@ -237,7 +237,7 @@ class RetryGroupIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void waiterThatIsLockedIsNotHeldAgain() {
+	void dependentThatIsLockedIsNotBlockedAgain() {
 		UUID first = enqueue("call", NOW);
 		UUID waiter = run("work", LATER.afterEnd(first));
 		whileLocked(LOCK_JOB, waiter, () -> retry(first));

@@ -150,7 +150,7 @@ class RetryInPlaceIntegrationTests extends AbstractRecoveryTests {
 	}
 
 	@Test
-	void dismissedLetterNeedsNoAttentionUntilItFailsAgain() {
+	void dismissedDeadLetterNeedsNoAttentionUntilItFailsAgain() {
 		UUID dead = enqueueAndRun("call");
 		enqueueAndRun("call");
 		assertThat(this.jobs.dismiss(dead, ADA)).isTrue();

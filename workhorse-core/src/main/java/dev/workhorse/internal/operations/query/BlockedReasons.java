@@ -31,21 +31,21 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 /**
  * Finds out what keeps jobs from running, in at most three statements for any set.
  */
-public final class JobHolds {
+public final class BlockedReasons {
 
 	/** After this many failed attempts or postponements, a job needs attention. */
 	public static final int MANY_ATTEMPTS = 3;
 
-	private static final SqlStatement FIND_HOLDS = SqlStatement.load(JobHolds.class, "find-holds.sql");
+	private static final SqlStatement FIND_HOLDS = SqlStatement.load(BlockedReasons.class, "find-holds.sql");
 
-	private static final SqlStatement FIND_REACHED_LIMITS = SqlStatement.load(JobHolds.class,
+	private static final SqlStatement FIND_REACHED_LIMITS = SqlStatement.load(BlockedReasons.class,
 			"find-reached-limits.sql");
 
 	private final CallerTransaction transaction;
 
 	private final Function<Set<String>, Map<String, QueueTuning>> limits;
 
-	public JobHolds(CallerTransaction transaction, Function<Set<String>, Map<String, QueueTuning>> limits) {
+	public BlockedReasons(CallerTransaction transaction, Function<Set<String>, Map<String, QueueTuning>> limits) {
 		this.transaction = transaction;
 		this.limits = limits;
 	}
@@ -55,20 +55,20 @@ public final class JobHolds {
 			throw new InvalidRequestException("jobIds", "at most %d ids in one call".formatted(Bounds.MAX_PAGE),
 					String.valueOf(jobIds.size()));
 		}
-		Map<UUID, List<JobHold>> holds = new LinkedHashMap<>();
-		jobIds.forEach((id) -> holds.put(id, new ArrayList<>()));
-		for (Row row : (holds.isEmpty()) ? List.<Row>of() : rows(holds.keySet())) {
-			if (row.hold() != null) {
-				holds.computeIfAbsent(row.heldId(), (id) -> new ArrayList<>()).add(row.hold());
+		Map<UUID, List<JobHold>> reasons = new LinkedHashMap<>();
+		jobIds.forEach((id) -> reasons.put(id, new ArrayList<>()));
+		for (Row row : (reasons.isEmpty()) ? List.<Row>of() : rows(reasons.keySet())) {
+			if (row.reason() != null) {
+				reasons.computeIfAbsent(row.blockedJobId(), (id) -> new ArrayList<>()).add(row.reason());
 			}
 		}
-		holds.replaceAll((id, found) -> List.copyOf(found));
-		return holds;
+		reasons.replaceAll((id, found) -> List.copyOf(found));
+		return reasons;
 	}
 
 	private List<Row> rows(Set<UUID> jobIds) {
 		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(jobIds))
-			.addValue("max_scanned", Listed.MAX_SCANNED)
+			.addValue("max_scanned", ListedRow.MAX_SCANNED)
 			.addValue("max_filter_bytes", HeapShare.PAGE / jobIds.size())
 			.addValue("max_batch_candidates", BatchScan.MAX_CANDIDATES);
 		List<Row> rows = new ArrayList<>(
@@ -102,7 +102,7 @@ public final class JobHolds {
 		return (rate != null) ? rate.period().toMillis() : null;
 	}
 
-	private record Row(UUID heldId, String queue, boolean ready, @Nullable JobHold hold) {
+	private record Row(UUID blockedJobId, String queue, boolean ready, @Nullable JobHold reason) {
 
 		static Row read(ResultSet row, boolean ready) throws SQLException {
 			return new Row(row.getObject("held_id", UUID.class), row.getString("queue"), ready,

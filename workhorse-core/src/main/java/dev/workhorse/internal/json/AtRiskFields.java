@@ -26,13 +26,13 @@ import org.springframework.core.ResolvableType;
  * class. A field that is lost looks intact while it has its initial value, so each is
  * watched until it has had two values. Most classes have none.
  */
-final class DoubtfulFields {
+final class AtRiskFields {
 
 	/** The bound of a type variable can refer to itself. */
 	private static final int MAX_GENERICS_DEPTH = 5;
 
 	/** The fields that lead to a doubtful one. */
-	private final Set<Field> routes = ConcurrentHashMap.newKeySet();
+	private final Set<Field> fieldsOnPath = ConcurrentHashMap.newKeySet();
 
 	/** The doubtful fields that have not had two values. */
 	private final Set<Field> watched = ConcurrentHashMap.newKeySet();
@@ -43,36 +43,38 @@ final class DoubtfulFields {
 	 * Find the fields from the declared types, and from the first value where those do
 	 * not tell, as in an {@code Envelope<T>}.
 	 */
-	DoubtfulFields(Object first) {
+	AtRiskFields(Object first) {
 		Set<Class<?>> explored = new HashSet<>();
-		Map<Field, Set<Class<?>>> holds = new HashMap<>();
-		new Walk((state) -> true, (holder, owner, state, value) -> {
-			explore(owner, explored, holds);
-			if (holder != null) {
-				holds.computeIfAbsent(holder, (key) -> new HashSet<>()).add(owner);
+		Map<Field, Set<Class<?>>> classesByField = new HashMap<>();
+		new Walk((state) -> true, (parentField, owner, state, value) -> {
+			explore(owner, explored, classesByField);
+			if (parentField != null) {
+				classesByField.computeIfAbsent(parentField, (key) -> new HashSet<>()).add(owner);
 			}
 		}).visit(null, first);
 		boolean grown = !this.watched.isEmpty();
 		while (grown) {
-			grown = this.routes.addAll(holds.keySet()
+			grown = this.fieldsOnPath.addAll(classesByField.keySet()
 				.stream()
-				.filter((field) -> holds.getOrDefault(field, Set.of()).stream().anyMatch(this::leadsToDoubt))
+				.filter((field) -> classesByField.getOrDefault(field, Set.of())
+					.stream()
+					.anyMatch(this::leadsToAtRiskField))
 				.toList());
 		}
 	}
 
-	private void explore(Class<?> type, Set<Class<?>> explored, Map<Field, Set<Class<?>>> holds) {
+	private void explore(Class<?> type, Set<Class<?>> explored, Map<Field, Set<Class<?>>> classesByField) {
 		if (!explored.add(type)) {
 			return;
 		}
 		for (StateField state : StateField.of(type)) {
-			if (state.doubtful()) {
+			if (state.atRisk()) {
 				this.watched.add(state.field());
 			}
 			Set<Class<?>> declared = new HashSet<>();
 			collect(ResolvableType.forField(state.field(), type), 0, declared);
-			holds.computeIfAbsent(state.field(), (key) -> new HashSet<>()).addAll(declared);
-			declared.forEach((each) -> explore(each, explored, holds));
+			classesByField.computeIfAbsent(state.field(), (key) -> new HashSet<>()).addAll(declared);
+			declared.forEach((each) -> explore(each, explored, classesByField));
 		}
 	}
 
@@ -93,12 +95,12 @@ final class DoubtfulFields {
 		}
 	}
 
-	private boolean leadsToDoubt(Class<?> type) {
+	private boolean leadsToAtRiskField(Class<?> type) {
 		return StateField.of(type).stream().anyMatch(this::isFollowed);
 	}
 
 	private boolean isFollowed(StateField state) {
-		return this.watched.contains(state.field()) || this.routes.contains(state.field());
+		return this.watched.contains(state.field()) || this.fieldsOnPath.contains(state.field());
 	}
 
 	boolean isSettled() {
@@ -110,7 +112,7 @@ final class DoubtfulFields {
 	 */
 	boolean seesNewValue(Object root) {
 		AtomicBoolean seen = new AtomicBoolean();
-		new Walk(this::isFollowed, (holder, owner, state, value) -> {
+		new Walk(this::isFollowed, (parentField, owner, state, value) -> {
 			if (this.watched.contains(state.field()) && isNew(state, value)) {
 				seen.set(true);
 			}
@@ -146,18 +148,18 @@ final class DoubtfulFields {
 			this.visitor = visitor;
 		}
 
-		void visit(@Nullable Field holder, @Nullable Object value) {
+		void visit(@Nullable Field parentField, @Nullable Object value) {
 			if (value == null || LostProperties.isScalar(value) || this.remaining-- <= 0) {
 				return;
 			}
 			Iterator<?> elements = elements(value).iterator();
 			for (int i = 0; i < LostProperties.MAX_OBJECTS && this.remaining > 0 && elements.hasNext(); i++) {
-				visit(holder, elements.next());
+				visit(parentField, elements.next());
 			}
 			for (StateField state : StateField.of(value.getClass())) {
 				if (this.followed.test(state)) {
 					Object content = state.read(value);
-					this.visitor.visit(holder, value.getClass(), state, content);
+					this.visitor.visit(parentField, value.getClass(), state, content);
 					visit(state.field(), content);
 				}
 			}
@@ -184,7 +186,7 @@ final class DoubtfulFields {
 		/**
 		 * Visit a field of an object, which the holder refers to unless it is the root.
 		 */
-		void visit(@Nullable Field holder, Class<?> owner, StateField state, @Nullable Object value);
+		void visit(@Nullable Field parentField, Class<?> owner, StateField state, @Nullable Object value);
 
 	}
 

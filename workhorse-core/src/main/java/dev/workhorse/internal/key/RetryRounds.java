@@ -6,12 +6,12 @@ import org.springframework.dao.CannotAcquireLockException;
  * How often a key is asked for again, each time in a new statement, because another
  * transaction has changed who holds it.
  */
-public final class Rounds {
+public final class RetryRounds {
 
 	/** A key that changes hands this often within one call is not decided. */
 	public static final int MAX = 100;
 
-	private Rounds() {
+	private RetryRounds() {
 	}
 
 	/**

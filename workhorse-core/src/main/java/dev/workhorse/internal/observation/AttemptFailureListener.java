@@ -5,7 +5,7 @@ import dev.workhorse.observation.WorkhorseListener;
 /**
  * Also hears of errors, and of the attempts whose own node reports no end.
  */
-public interface SetbackListener extends WorkhorseListener {
+public interface AttemptFailureListener extends WorkhorseListener {
 
 	/**
 	 * This node has taken a job back from an attempt whose lease had expired.

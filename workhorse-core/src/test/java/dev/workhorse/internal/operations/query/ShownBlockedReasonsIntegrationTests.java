@@ -27,12 +27,12 @@ import static org.assertj.core.api.Assertions.tuple;
 /**
  * A job is shown only with the holds that apply to it now.
  */
-class ShownHoldsIntegrationTests extends AbstractStoreTests {
+class ShownBlockedReasonsIntegrationTests extends AbstractStoreTests {
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.frozenAt(START);
 
-	ShownHoldsIntegrationTests() {
+	ShownBlockedReasonsIntegrationTests() {
 		super(database);
 	}
 
@@ -61,7 +61,7 @@ class ShownHoldsIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void jobIsHeldByItsCurrentWaitOnly() {
+	void jobIsBlockedByItsCurrentWaitOnly() {
 		handle("twice", (text, job) -> {
 			job.sleep("first", HOUR);
 			return job.awaitSignal("second", String.class, HOUR);
@@ -74,7 +74,7 @@ class ShownHoldsIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void runningJobIsHeldByNothing() {
+	void runningJobHasNoBlockedReason() {
 		handle("moody", (text, job) -> {
 			this.jobs.pause("default", ADA);
 			return effect(kinds(job.jobId()).toString());
@@ -118,7 +118,7 @@ class ShownHoldsIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void jobLingersUntilItsBatchIsFullOrOldOrANodeDoesNotWait() {
+	void batchLingerLastsUntilTheBatchIsFullOrOldOrANodeDoesNotWait() {
 		String lingers = "batch_linger = '{\"digest\": {\"size\": 2, \"lingerMs\": 1000}}'";
 		addNode("batching", "digest", lingers);
 		enqueue("work", NOW);
@@ -165,7 +165,7 @@ class ShownHoldsIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void lingeringHandlerUsesUpLimitsThatHoldOnlyReadyJobs() {
+	void lingeringHandlerUsesUpLimitsThatBlockOnlyReadyJobs() {
 		this.jobs.overrideLimits("default", QueueLimits.none().withTotalConcurrency(1).withConcurrency(1), ADA);
 		addNode("second", "work");
 		addNode("gone", "work", "alive_until = started_at");

@@ -10,7 +10,7 @@ import org.slf4j.Logger;
  * will not run: as a warning where the payload is a new one, once for each job type and
  * hour.
  */
-public final class UntakenRequests {
+public final class DroppedRequestLog {
 
 	private final Logger logger;
 
@@ -18,7 +18,7 @@ public final class UntakenRequests {
 
 	private final Repeats erasedRepeats = new Repeats();
 
-	public UntakenRequests(Logger logger) {
+	public DroppedRequestLog(Logger logger) {
 		this.logger = logger;
 	}
 

@@ -16,9 +16,10 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 /**
  * Finds the dead letters of a filter that nobody has dismissed, redriven or replaced.
  */
-final class OpenLetters {
+final class OpenDeadLetters {
 
-	private static final SqlStatement LIST_OPEN_LETTERS = SqlStatement.load(OpenLetters.class, "list-open-letters.sql")
+	private static final SqlStatement LIST_OPEN_LETTERS = SqlStatement
+		.load(OpenDeadLetters.class, "list-open-letters.sql")
 		.plannedAnew();
 
 	/** Large, because every page reads all matching dead letters. */
@@ -26,7 +27,7 @@ final class OpenLetters {
 
 	private final CallerTransaction transaction;
 
-	OpenLetters(CallerTransaction transaction) {
+	OpenDeadLetters(CallerTransaction transaction) {
 		this.transaction = transaction;
 	}
 

@@ -14,7 +14,7 @@ import dev.workhorse.internal.wakeup.WakeUps;
  * Checks waiters as soon as this node has recorded the end of the job that they watch. It
  * is only a shortcut: the end also leaves a notice, which the promoter takes.
  */
-public final class WatchedEnds extends Loop {
+public final class PrerequisiteWatcher extends Loop {
 
 	private static final int MAX_JOBS = 500;
 
@@ -31,7 +31,7 @@ public final class WatchedEnds extends Loop {
 
 	private final BlockingQueue<UUID> ended = new ArrayBlockingQueue<>(MAX_JOBS);
 
-	public WatchedEnds(LinkChecker checker, WakeUps wakeUps) {
+	public PrerequisiteWatcher(LinkChecker checker, WakeUps wakeUps) {
 		super("link-checker");
 		this.checker = checker;
 		this.wakeUps = wakeUps;

@@ -8,9 +8,9 @@ import dev.workhorse.operations.RecoveryObstacle;
  * Names the obstacle that a retry or a redrive by id has met. Bulk recovery has further
  * obstacles, and only skips their jobs.
  */
-final class Obstacles {
+final class RecoveryObstacles {
 
-	private Obstacles() {
+	private RecoveryObstacles() {
 	}
 
 	static RecoveryObstacle of(String label) {

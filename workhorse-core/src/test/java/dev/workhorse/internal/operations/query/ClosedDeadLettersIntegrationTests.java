@@ -23,17 +23,17 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Dead letters that were replaced or redriven do not hide older open ones.
  */
 @Tag(Kind.COST)
-class ClosedLettersIntegrationTests extends AbstractStoreTests {
+class ClosedDeadLettersIntegrationTests extends AbstractStoreTests {
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.unusedAndFrozenAt(START);
 
-	ClosedLettersIntegrationTests() {
+	ClosedDeadLettersIntegrationTests() {
 		super(database);
 	}
 
 	@Test
-	void everyReaderAndActionFindsTheOpenLetter() {
+	void everyReaderAndActionFindsTheOpenDeadLetter() {
 		UUID open = enqueueAndRun("call");
 		addLetters(10_000, "gen_random_uuid()", "null");
 		addLetters(1_500, "null", "null");
@@ -45,17 +45,17 @@ class ClosedLettersIntegrationTests extends AbstractStoreTests {
 		UUID parent = database.jdbc()
 			.queryForObject("select id from workhorse.job where newer_id is not null limit 1", UUID.class);
 		addLetters(1_500, "null", "'%s'".formatted(parent));
-		assertOnlyOpenLetterIs(open);
+		assertOnlyOpenDeadLetterIs(open);
 
 		cleanUpAfter(Duration.ZERO);
 		assertThat(database.jdbc()
 			.queryForList("select job_id from workhorse.job_outcome where not taken_over", UUID.class))
 			.containsExactly(open);
-		assertOnlyOpenLetterIs(open);
+		assertOnlyOpenDeadLetterIs(open);
 		assertThat(this.jobs.retryAll(ALL, "ticket", ADA, false)).isOne();
 	}
 
-	private void assertOnlyOpenLetterIs(UUID open) {
+	private void assertOnlyOpenDeadLetterIs(UUID open) {
 		assertThat(this.jobs.deadLetterGroups(ALL)).extracting(DeadLetterGroup::jobs).containsExactly(1L);
 		assertThat(this.jobs.deadLettersByError(ALL.ofType("call")).items()).extracting(ErrorGroup::latestJob)
 			.containsExactly(open);
@@ -73,7 +73,7 @@ class ClosedLettersIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void tooManyOpenLettersCapTheIssues() {
+	void issueCountIsCappedWhenThereAreTooManyDeadLetters() {
 		addLetters(10_000, "null", "null");
 		assertThat(this.jobs.issues().capped()).isFalse();
 		enqueueAndRun("call");
@@ -82,7 +82,7 @@ class ClosedLettersIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void scanStopsAtTenTimesAsManyClosedLettersAndSaysSo() {
+	void scanStopsAtTenTimesAsManyClosedDeadLettersAndSaysSo() {
 		UUID open = enqueueAndRun("call");
 		addLetters(1_000, "gen_random_uuid()", "null");
 		assertThat(scan(100)).containsExactly(open);

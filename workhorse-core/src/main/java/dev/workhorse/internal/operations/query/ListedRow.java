@@ -29,7 +29,7 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * @param next the cursor of the page that follows this row: its time and id
  * @param <T> the type of the item
  */
-record Listed<T>(T item, boolean passes, int number, String next) {
+record ListedRow<T>(T item, boolean matchesFilter, int number, String next) {
 
 	/** The max number of rows that one page scans. */
 	static final int MAX_SCANNED = 10_000;
@@ -37,14 +37,14 @@ record Listed<T>(T item, boolean passes, int number, String next) {
 	/** The years that are valid in both PostgreSQL and Java. */
 	private static final ValueRange YEARS = ValueRange.of(1970, 9999);
 
-	static <T> Listed<T> of(ResultSet row, T item, Instant at, UUID id) throws SQLException {
-		return new Listed<>(item, row.getBoolean("passes"), row.getInt("row_no"), at + "_" + id);
+	static <T> ListedRow<T> of(ResultSet row, T item, Instant at, UUID id) throws SQLException {
+		return new ListedRow<>(item, row.getBoolean("passes"), row.getInt("row_no"), at + "_" + id);
 	}
 
-	static <T> Page<T> page(List<Listed<T>> rows, int max) {
-		Listed<T> last = (rows.isEmpty()) ? null : rows.get(rows.size() - 1);
+	static <T> Page<T> page(List<ListedRow<T>> rows, int max) {
+		ListedRow<T> last = (rows.isEmpty()) ? null : rows.get(rows.size() - 1);
 		boolean more = last != null && (rows.size() == max || last.number == MAX_SCANNED);
-		return new Page<>(rows.stream().filter(Listed::passes).map(Listed::item).toList(),
+		return new Page<>(rows.stream().filter(ListedRow::matchesFilter).map(ListedRow::item).toList(),
 				(more && last != null) ? last.next : null);
 	}
 

@@ -15,10 +15,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * How recovered occurrences are held until their schedule is idle.
  */
-class HeldOccurrencesIntegrationTests extends AbstractStatementTests {
+class BlockedOccurrencesIntegrationTests extends AbstractStatementTests {
 
 	@Test
-	void onlyOccurrencesThatMayNotOverlapAreHeld() {
+	void onlyOccurrencesThatMayNotOverlapAreBlocked() {
 		schedule("alone");
 		schedule("overlaps", "overlap = true");
 		List<UUID> ids = List.of(occurrence("alone", 0), occurrence("overlaps", 0), occurrence("removed", 0), job());
@@ -60,7 +60,7 @@ class HeldOccurrencesIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void lastJobThatIsHeldItselfIsReleased() {
+	void lastJobThatIsBlockedItselfIsReleased() {
 		schedule("s", "last_job_id = ?", held(-60));
 		assertThat(release().count()).isOne();
 	}

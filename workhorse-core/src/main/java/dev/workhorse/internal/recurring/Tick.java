@@ -23,71 +23,71 @@ import org.jspecify.annotations.Nullable;
  * @param endedAt the time that a fixed delay counts from if no job starts now,
  * {@code null} if that is open
  */
-record Turn(@Nullable Instant planned, Duration late, @Nullable Instant next, @Nullable Instant endedAt) {
+record Tick(@Nullable Instant planned, Duration late, @Nullable Instant next, @Nullable Instant endedAt) {
 
 	/** Bounds how much later the next run comes if a short job is removed unnoticed. */
-	private static final Duration FIRST_LOOK = Duration.ofMinutes(1);
+	private static final Duration FIRST_CHECK_DELAY = Duration.ofMinutes(1);
 
 	/**
 	 * Read a row of {@code take-due.sql}.
 	 */
-	static Turn of(ResultSet row, Recurrence recurrence) throws SQLException {
+	static Tick of(ResultSet row, Recurrence recurrence) throws SQLException {
 		Duration delay = recurrence.fixedDelay();
-		return (delay != null) ? afterDelay(row, recurrence, delay) : byClock(row, recurrence);
+		return (delay != null) ? forFixedDelay(row, recurrence, delay) : forClockTimes(row, recurrence);
 	}
 
-	private static Turn byClock(ResultSet row, Recurrence recurrence) throws SQLException {
+	private static Tick forClockTimes(ResultSet row, Recurrence recurrence) throws SQLException {
 		Instant now = SqlValues.instant(row, "at");
 		Instant due = SqlValues.instant(row, "run_at");
 		Instant planned = PlannedTimes.latest(recurrence, due, now);
 		Instant next = recurrence.findNext(now).orElse(null);
 		// the start or the end may have changed while it was due
-		if (!isAsked(row) && !PlannedTimes.includes(recurrence, planned)) {
+		if (!isManualRun(row) && !PlannedTimes.includes(recurrence, planned)) {
 			return nothingDue(next, null);
 		}
-		return new Turn(planned, Duration.between((recurrence.catchUp()) ? due : planned, now), next, null);
+		return new Tick(planned, Duration.between((recurrence.catchUp()) ? due : planned, now), next, null);
 	}
 
-	private static Turn afterDelay(ResultSet row, Recurrence recurrence, Duration delay) throws SQLException {
+	private static Tick forFixedDelay(ResultSet row, Recurrence recurrence, Duration delay) throws SQLException {
 		Instant now = SqlValues.instant(row, "at");
 		Instant ended = SqlValues.instantOrNull(row, "ended_at");
 		boolean replacesStranded = row.getObject("waiting_id") != null && PlannedTimes.includes(recurrence, now);
-		if (isAsked(row) || replacesStranded) {
-			return new Turn(now, Duration.ZERO, nextLook(now, now, delay), ended);
+		if (isManualRun(row) || replacesStranded) {
+			return new Tick(now, Duration.ZERO, nextCheck(now, now, delay), ended);
 		}
 		Instant due = SqlValues.instantOrNull(row, "delayed_due_at");
 		if (due == null) {
-			return nothingDue(nextLook(SqlValues.instant(row, "last_at"), now, delay), null);
+			return nothingDue(nextCheck(SqlValues.instant(row, "last_at"), now, delay), null);
 		}
 		if (!PlannedTimes.includes(recurrence, due)) {
 			return nothingDue(null, ended);
 		}
 		if (row.getBoolean("earlier_one_runs")) {
 			// its end is not stored, so the delay counts from the first look after it
-			Instant look = nextLook(now, now, delay);
-			return nothingDue(look, look);
+			Instant check = nextCheck(now, now, delay);
+			return nothingDue(check, check);
 		}
 		if (due.isAfter(now)) {
 			return nothingDue(due, ended);
 		}
 		Duration late = Duration.between(due, now);
 		boolean coversOutage = late.compareTo(DueJob.LATE) > 0 && PlannedTimes.includes(recurrence, now);
-		return new Turn((coversOutage) ? now : due, late, nextLook(now, now, delay), now);
+		return new Tick((coversOutage) ? now : due, late, nextCheck(now, now, delay), now);
 	}
 
-	private static boolean isAsked(ResultSet row) throws SQLException {
+	private static boolean isManualRun(ResultSet row) throws SQLException {
 		return row.getString("run_now") != null;
 	}
 
-	static Turn nothingDue(@Nullable Instant next, @Nullable Instant endedAt) {
-		return new Turn(null, Duration.ZERO, next, endedAt);
+	static Tick nothingDue(@Nullable Instant next, @Nullable Instant endedAt) {
+		return new Tick(null, Duration.ZERO, next, endedAt);
 	}
 
 	/**
 	 * The looks at a run get rarer as it gets older, so that a backlog causes few writes.
 	 */
-	private static Instant nextLook(Instant planned, Instant now, Duration delay) {
-		Duration wait = Collections.max(List.of(FIRST_LOOK, Duration.between(planned, now)));
+	private static Instant nextCheck(Instant planned, Instant now, Duration delay) {
+		Duration wait = Collections.max(List.of(FIRST_CHECK_DELAY, Duration.between(planned, now)));
 		return now.plus(Collections.min(List.of(wait, delay)));
 	}
 

@@ -25,14 +25,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.tuple;
 
-class HoldsIntegrationTests extends AbstractRecoveryTests {
+class BlockedReasonsIntegrationTests extends AbstractRecoveryTests {
 
 	private static final Duration HOUR = Duration.ofHours(1);
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.frozenAt(START);
 
-	HoldsIntegrationTests() {
+	BlockedReasonsIntegrationTests() {
 		super(database);
 	}
 
@@ -67,7 +67,7 @@ class HoldsIntegrationTests extends AbstractRecoveryTests {
 	}
 
 	@Test
-	void nodeWithoutTheHandlerSeesThatJobsLingerForABatch() {
+	void nodeWithoutTheHandlerSeesThatJobsWaitForTheBatchLinger() {
 		Workhorse worker = database.builder()
 			.workOn("mail", 1)
 			.handler(HandlerDefinition.ofBatch("digest", String.class, 3, (items) -> {

@@ -28,14 +28,14 @@ import static org.assertj.core.api.Assertions.assertThat;
  * How a request for a held key treats a job that has begun, was recovered or was erased.
  */
 @Tag(Kind.EXHAUSTIVE)
-class HeldKeyDecisionsIntegrationTests extends AbstractStoreTests {
+class TakenKeyDecisionsIntegrationTests extends AbstractStoreTests {
 
 	private static final EnqueueOptions DEBOUNCED = EnqueueOptions.debounce(Debounce.reset("k", HOUR));
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.frozenAt(START);
 
-	HeldKeyDecisionsIntegrationTests() {
+	TakenKeyDecisionsIntegrationTests() {
 		super(database);
 	}
 

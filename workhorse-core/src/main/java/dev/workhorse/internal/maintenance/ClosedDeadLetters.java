@@ -17,9 +17,9 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * Marks the dead letters that were redriven or replaced, so that counts and groups no
  * longer read them. Requests do not do this, because it would slow them down.
  */
-final class ClosedLetters {
+final class ClosedDeadLetters {
 
-	private static final SqlStatement MARK_CLOSED_LETTERS = SqlStatement.load(ClosedLetters.class,
+	private static final SqlStatement MARK_CLOSED_LETTERS = SqlStatement.load(ClosedDeadLetters.class,
 			"mark-closed-letters.sql");
 
 	private static final Cursor START = new Cursor(null, new UUID(0, 0), false);
@@ -29,7 +29,7 @@ final class ClosedLetters {
 	/**
 	 * Look at the next slice of dead letters, and continue while there are some to mark.
 	 */
-	void markSome(SchemaJdbc jdbc, BooleanSupplier stopping) {
+	void flagNextSlice(SchemaJdbc jdbc, BooleanSupplier stopping) {
 		do {
 			MapSqlParameterSource values = new MapSqlParameterSource("before_id", this.cursor.id())
 				.addValue("before_at", SqlValues.utc(this.cursor.failedAt()), Types.TIMESTAMP_WITH_TIMEZONE);
@@ -38,10 +38,10 @@ final class ClosedLetters {
 							row.getLong("marked") > 0));
 			this.cursor = (next.isEmpty()) ? START : next.get(0);
 		}
-		while (this.cursor.marked() && !stopping.getAsBoolean());
+		while (this.cursor.flaggedAny() && !stopping.getAsBoolean());
 	}
 
-	private record Cursor(@Nullable Instant failedAt, UUID id, boolean marked) {
+	private record Cursor(@Nullable Instant failedAt, UUID id, boolean flaggedAny) {
 	}
 
 }

@@ -10,7 +10,7 @@ import dev.workhorse.handler.RetryLaterException;
  * Recognizes the failures of a validator that lie with a database or service that it
  * asks. The same answer may pass at the next attempt, so it must be kept.
  */
-final class Outages {
+final class ValidatorOutages {
 
 	/** Names, because some of these classes may be absent. */
 	private static final Set<String> TYPES = Set.of("java.io.InterruptedIOException", "java.lang.InterruptedException",
@@ -26,7 +26,7 @@ final class Outages {
 
 	private static final int MAX_CAUSES = 20;
 
-	private Outages() {
+	private ValidatorOutages() {
 	}
 
 	static boolean caused(Throwable failure) {

@@ -12,9 +12,9 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * Finds prerequisites that ended while triggers were off, so that their dependents are
  * checked. Each run looks at one slice of the watched jobs.
  */
-final class MissedEnds {
+final class MissedEndScan {
 
-	private static final SqlStatement NOTICE_MISSED_ENDS = SqlStatement.load(MissedEnds.class,
+	private static final SqlStatement NOTICE_MISSED_ENDS = SqlStatement.load(MissedEndScan.class,
 			"notice-missed-ends.sql");
 
 	private static final int SLICE = 1_000;
@@ -23,7 +23,7 @@ final class MissedEnds {
 
 	private volatile UUID cursor = START;
 
-	void noticeSome(SchemaJdbc jdbc) {
+	void checkNextSlice(SchemaJdbc jdbc) {
 		List<UUID> next = jdbc.query(NOTICE_MISSED_ENDS,
 				new MapSqlParameterSource("after", this.cursor).addValue("max_jobs", SLICE),
 				(row, index) -> row.getObject("job_id", UUID.class));

@@ -22,17 +22,17 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Single checks of waiters, with small budgets and rows that others have locked.
  */
 @Tag(Kind.EXHAUSTIVE)
-class WaiterChecksIntegrationTests extends AbstractStoreTests {
+class DependentChecksIntegrationTests extends AbstractStoreTests {
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.frozenAt(START);
 
-	WaiterChecksIntegrationTests() {
+	DependentChecksIntegrationTests() {
 		super(database);
 	}
 
 	@Test
-	void waiterStaysDueWhileLinksRemainAndOthersWaitForTheBudget() {
+	void dependentStaysDueWhileLinksRemainAndOthersWaitForTheBudget() {
 		UUID[] done = { enqueueAndRun("work"), enqueueAndRun("work"), enqueueAndRun("work") };
 		enqueue("work", NOW.after(done));
 		enqueue("work", NOW.after(done[0]));
@@ -41,7 +41,7 @@ class WaiterChecksIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void waiterWatchesItsLastLivePrerequisite() {
+	void dependentWatchesItsLastLivePrerequisite() {
 		UUID last = enqueue("work", LATER);
 		enqueue("work", NOW.after(enqueue("work", LATER), last));
 		assertThat(check(10)).containsExactly("watching");
@@ -50,7 +50,7 @@ class WaiterChecksIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void waiterStillWaitsForAnEarlierPrerequisiteOnceTheLastHasEnded() {
+	void dependentStillWaitsForAnEarlierPrerequisiteOnceTheLastHasEnded() {
 		UUID waiter = run("work", NOW.after(enqueue("work", LATER), enqueue("work", NOW)));
 		assertThat(state(waiter)).isEqualTo(JobState.WAITING);
 	}
@@ -67,7 +67,7 @@ class WaiterChecksIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void lockedJobThatIsAlreadyWatchedDelaysNoWaiter() {
+	void lockedJobThatIsAlreadyWatchedDelaysNoDependent() {
 		UUID first = enqueue("work", LATER);
 		enqueue("work", NOW.after(first));
 		check(10);
@@ -77,7 +77,7 @@ class WaiterChecksIntegrationTests extends AbstractStoreTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { LOCK_JOB, LOCK_RUN })
-	void lockedWaiterIsCheckedAgainOnlyOnceItIsFree(String lock) {
+	void lockedDependentIsCheckedAgainOnlyOnceItIsFree(String lock) {
 		UUID waiter = enqueue("work", NOW.after(enqueueAndRun("work")));
 		whileLocked(lock, waiter, () -> {
 			assertThat(check(10)).containsExactly("locked");
@@ -87,7 +87,7 @@ class WaiterChecksIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void waiterOfALockedJobThatIsThenRemovedIsWoken() {
+	void dependentOfALockedJobThatIsThenRemovedIsWoken() {
 		UUID first = enqueue("work", LATER);
 		enqueue("work", NOW.after(first));
 		whileLocked(LOCK_RUN, first, () -> assertThat(check(10)).containsExactly("locked"));
@@ -96,7 +96,7 @@ class WaiterChecksIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void overdueWaiterThatIsLockedIsNotCheckedAgainMeanwhile() {
+	void overdueDependentThatIsLockedIsNotCheckedAgainMeanwhile() {
 		UUID waiter = enqueue("work", NOW.after(enqueue("work", LATER)).deadline(START.plusSeconds(1)));
 		database.clock().advance(Duration.ofSeconds(1));
 		whileLocked(LOCK_RUN, waiter, () -> {
@@ -107,7 +107,7 @@ class WaiterChecksIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void noticeStaysUntilItHasWokenAllWaiters() {
+	void noticeStaysUntilItHasWokenAllDependents() {
 		UUID first = enqueue("work", LATER);
 		UUID locked = enqueue("work", NOW.afterEnd(first));
 		enqueue("work", NOW.afterEnd(first));
@@ -120,7 +120,7 @@ class WaiterChecksIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void checkSkipsADueWaiterThatAnotherTransactionHolds() {
+	void checkSkipsADueDependentThatAnotherTransactionHolds() {
 		UUID locked = enqueue("work", NOW.after(enqueueAndRun("work")));
 		whileLocked("select from workhorse.job_waiter where job_id = ? for update", locked,
 				() -> assertThat(check(10)).isEmpty());
@@ -136,7 +136,7 @@ class WaiterChecksIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void linksOfARemovedWaiterGoWithinTheBudgetAndTheWaiterLast() {
+	void linksOfARemovedDependentGoWithinTheBudgetAndTheDependentLast() {
 		apply(BulkAction.purge(),
 				enqueue("work", NOW.after(enqueue("work", LATER), enqueue("work", LATER), enqueue("work", LATER))));
 		check(2);
@@ -146,14 +146,14 @@ class WaiterChecksIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void cancelledWaiterIsCheckedOnce() {
+	void cancelledDependentIsCheckedOnce() {
 		this.jobs.cancel(enqueue("work", NOW.after(enqueue("work", LATER))), ADA);
 		assertThat(check(10)).containsExactly("finished");
 		assertThat(check(10)).isEmpty();
 	}
 
 	@Test
-	void waiterOfAKeyGoesAheadOfEarlierOnesThatStillWaitOrHaveEnded() {
+	void dependentOfAKeyGoesAheadOfEarlierOnesThatStillWaitOrHaveEnded() {
 		EnqueueOptions.Schedulable keyed = NOW.concurrencyKey("ada");
 		UUID first = enqueue("work", LATER);
 		enqueue("work", keyed.after(enqueue("work", LATER)));
@@ -168,7 +168,7 @@ class WaiterChecksIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void waiterStaysBehindAnEarlierOneOfItsKeyAndQueueThatIsNotCheckedYet() {
+	void dependentStaysBehindAnEarlierOneOfItsKeyAndQueueThatIsNotCheckedYet() {
 		UUID done = enqueueAndRun("work");
 		EnqueueOptions.Schedulable keyed = NOW.after(done).concurrencyKey("ada");
 		UUID earlier = enqueue("work", keyed);
@@ -180,7 +180,7 @@ class WaiterChecksIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void waiterStaysBehindAnEarlierOneOfItsKeyThatIsBlocked() {
+	void dependentStaysBehindAnEarlierOneOfItsKeyThatIsBlocked() {
 		EnqueueOptions keyed = NOW.after(enqueueAndRun("work")).concurrencyKey("ada");
 		UUID earlier = enqueue("work", keyed);
 		enqueue("work", keyed);
@@ -188,7 +188,7 @@ class WaiterChecksIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void waiterIsNotBlockedByAnEarlierOneWhosePrerequisiteIsMerelyLocked() {
+	void dependentIsNotBlockedByAnEarlierOneWhosePrerequisiteIsMerelyLocked() {
 		UUID slow = enqueue("work", LATER);
 		UUID done = enqueueAndRun("work");
 		enqueue("work", NOW.after(slow).concurrencyKey("ada"));
@@ -198,7 +198,7 @@ class WaiterChecksIntegrationTests extends AbstractStoreTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void onlyARequiredDeadLetterThatIsLockedDelaysItsWaiter(boolean required) {
+	void onlyARequiredDeadLetterThatIsLockedDelaysItsDependent(boolean required) {
 		UUID letter = enqueueAndRun("call");
 		enqueue("work", (required) ? NOW.after(letter) : NOW.afterEnd(letter));
 		whileLocked(LOCK_JOB, letter, () -> assertThat(check(10)).containsExactly((required) ? "locked" : "released"));
@@ -218,7 +218,7 @@ class WaiterChecksIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void checkLeavesOutNoticesAndWaitersFromBeforeItsStart() {
+	void checkLeavesOutNoticesAndDependentsFromBeforeItsStart() {
 		UUID first = enqueue("work", LATER);
 		enqueue("work", NOW.afterEnd(first));
 		check(10);

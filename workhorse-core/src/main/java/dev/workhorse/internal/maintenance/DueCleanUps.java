@@ -14,11 +14,11 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 /**
  * Finds the kinds of row that are worth a clean-up, all in one statement.
  */
-final class DueKinds {
+final class DueCleanUps {
 
-	private static final SqlStatement FIND_DUE_KINDS = SqlStatement.load(DueKinds.class, "find-due-kinds.sql");
+	private static final SqlStatement FIND_DUE_KINDS = SqlStatement.load(DueCleanUps.class, "find-due-kinds.sql");
 
-	private DueKinds() {
+	private DueCleanUps() {
 	}
 
 	/**
