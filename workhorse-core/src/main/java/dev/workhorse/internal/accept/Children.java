@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Accepts children of running attempts, one for each name.
+ * Accepts the child jobs that running handlers start. A parent has at most one child of
+ * each name.
  */
 public final class Children {
 
@@ -37,7 +38,8 @@ public final class Children {
 		this.reader = reader;
 		this.acceptance = acceptance;
 		this.entryPoint = new EntryPoint(Decision::outcome, (decided) -> {
-			// a handler that is run again asks for the same children again
+			// A handler that runs again requests the same children again, so report only
+			// the new children.
 			if (decided.outcome() == RequestOutcome.ACCEPTED) {
 				listeners.tell((listener) -> listener.onEnqueue(decided));
 			}
@@ -45,8 +47,9 @@ public final class Children {
 	}
 
 	/**
-	 * Start a child, unless its parent has one of that name.
-	 * @return its job, or {@code null} if the parent's attempt has lost its lease
+	 * Start a child job, unless its parent already has a child with the same name.
+	 * @return the id of the new or existing child, or {@code null} if the parent's
+	 * attempt has lost its lease
 	 */
 	public @Nullable UUID start(Child child) {
 		List<Decision> decisions = CallMemory.within(() -> accept(child));
@@ -81,10 +84,10 @@ public final class Children {
 	 * @param parentId the parent's job
 	 * @param fence the fence of the parent's attempt
 	 * @param depth how many ancestors the child has
-	 * @param name what the parent knows it by
+	 * @param name the name that identifies the child within its parent
 	 * @param type the job type
-	 * @param payload what its handler is given
-	 * @param options how it is run
+	 * @param payload the payload for the child's handler
+	 * @param options the child's options
 	 */
 	public record Child(UUID parentId, long fence, int depth, String name, String type, @Nullable Object payload,
 			ChildOptions options) {

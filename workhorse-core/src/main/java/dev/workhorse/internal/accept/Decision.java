@@ -9,17 +9,17 @@ import dev.workhorse.observation.RequestOutcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The decision on a request.
+ * The result of deciding one request by its key.
  *
- * @param outcome the outcome, in the words of the queue
- * @param jobId the job that stands for the request, or has its slot
- * @param dueMillis how long until the job is due, if the request was taken; {@code null}
- * if nothing new is to be run, only once another job has ended, or if it is claimed
+ * @param outcome the outcome as {@code Queue} reports it
+ * @param jobId the new job, or the existing job that owns the key or the time slot
+ * @param dueMillis the time until the new or replaced job is due; {@code null} if there
+ * is no new work, if the job waits for another job, or if the job is already claimed
  * @param supersededId the job that this request superseded, {@code null} for none
- * @param reason why a debounced request was not taken, {@code null} if it was
- * @param payloadDiffers whether the request was not taken although its payload is a new
- * one
- * @param erased whether the request was dropped because an erased job holds its key
+ * @param reason why a debounced request was dropped, {@code null} if it was not
+ * @param payloadDiffers whether the request was dropped although its payload differs from
+ * the stored one
+ * @param erased whether the request was dropped because an erased job owns its key
  * @param refusal why the request is refused, {@code null} if it is not
  */
 record Decision(RequestOutcome outcome, UUID jobId, @Nullable Long dueMillis, @Nullable UUID supersededId,
@@ -34,10 +34,10 @@ record Decision(RequestOutcome outcome, UUID jobId, @Nullable Long dueMillis, @N
 	}
 
 	/**
-	 * Why a request is refused.
+	 * Describes the idempotency conflict for which a request is refused.
 	 *
-	 * @param conflict how it differs from the request that holds its key
-	 * @param advice the likely cause and its cure, {@code null} if none is known
+	 * @param conflict how the request differs from the stored request with the same key
+	 * @param advice the likely cause and its fix, {@code null} if none is known
 	 */
 	record Refusal(Conflict conflict, @Nullable String advice) {
 

@@ -20,13 +20,19 @@ import dev.workhorse.payload.PayloadException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks one group before any SQL, and makes its members part of its callback's request.
+ * Validates the callback and the members of one group before any SQL runs. If the
+ * callback has a key, a digest of the members goes into its options, so that the same key
+ * with other members is a conflict.
  */
 final class GroupReader {
 
 	private final RequestReader reader;
 
-	/** Members usually have the same options, which are large compared to a payload. */
+	/**
+	 * One shared instance for each distinct set of options, by its JSON. This saves
+	 * memory, because members usually have equal options, which are often larger than
+	 * their payloads.
+	 */
 	private final Map<String, RunOptions> sharedOptions = new HashMap<>();
 
 	private final Map<KeyDigest, JobRequest> byKey = new HashMap<>();
@@ -38,7 +44,7 @@ final class GroupReader {
 	}
 
 	/**
-	 * Return the callback, followed by the members.
+	 * Validate a group and return its requests: the callback first, then the members.
 	 */
 	List<JobRequest> read(EnqueueRequest callback, List<EnqueueRequest> members) {
 		if (members.size() > Bounds.MAX_MEMBERS) {
@@ -107,7 +113,8 @@ final class GroupReader {
 	}
 
 	/**
-	 * Whether a member does more than repeat an earlier one.
+	 * Return whether a member counts for the group's digest. A member does not count if
+	 * it merely repeats an earlier member with the same key.
 	 */
 	private boolean isDistinct(String name, JobRequest member) {
 		JobRequest earlier = (member.key() != null) ? this.byKey.putIfAbsent(member.key().digest(), member) : null;

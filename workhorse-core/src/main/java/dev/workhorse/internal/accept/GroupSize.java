@@ -7,9 +7,9 @@ import dev.workhorse.internal.json.BoundedJson;
 import dev.workhorse.internal.json.HeapShare;
 
 /**
- * Adds up the payloads of a group while it is read, and refuses it before it fills the
- * heap. One character outside Latin-1 makes Java hold a whole payload at two bytes for
- * each character.
+ * Adds up the payload sizes of a group while its members are serialized, and refuses the
+ * group before it fills the heap. Heap use is counted separately, because Java stores a
+ * whole string at two bytes per character once it has one character outside Latin-1.
  */
 final class GroupSize {
 
@@ -35,8 +35,9 @@ final class GroupSize {
 	}
 
 	/**
-	 * Whether to measure the other members before keeping them. The caller's own copy of
-	 * such a group may leave no room to reach the bound.
+	 * Whether to measure the remaining members now, without keeping their JSON. With many
+	 * two-byte strings, the caller's own copy of the group could fill the heap before the
+	 * limit is reached.
 	 */
 	boolean shouldMeasureRest() {
 		return !this.restChecked && this.heapBytes - this.bytes > HeapShare.GROUP_IN_HEAP / 8;

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs uses of keys that are valid, but lose or reorder work without an error. Each is
- * logged once for a job type.
+ * Logs advice about uses of debounce keys that are valid, but can silently lose or
+ * reorder work. Each piece of advice is logged once per job type.
  */
 final class KeyAdvice {
 
@@ -30,11 +30,15 @@ final class KeyAdvice {
 
 	private final SetupWarnings warnings = SetupWarnings.shared();
 
-	/** No statement returns the type of the job that it replaces. */
+	/**
+	 * The job types of recently debounced keys, indexed by key hash. Kept in memory
+	 * because the SQL statements do not return the type of a replaced job.
+	 */
 	private final AtomicReferenceArray<Debounced> debounced = new AtomicReferenceArray<>(REMEMBERED_KEYS);
 
 	/**
-	 * Tell a caller who gets only an id that its requests can be dropped.
+	 * Log advice if a request is debounced without {@code followUp()}. A caller who gets
+	 * only a job id cannot see that the request was dropped.
 	 */
 	void checkFollowUp(String type, EnqueueOptions options) {
 		if (options.key(type, null) instanceof Debounce debounce && !debounce.isFollowUp()

@@ -8,8 +8,9 @@ import dev.workhorse.internal.job.JobDefinition;
 import dev.workhorse.internal.observation.Listeners;
 
 /**
- * Accepts the jobs of recurring jobs. They need no key: the row of the recurring job,
- * which the caller has locked, rules out a second job of one occurrence.
+ * Accepts the jobs for due occurrences of recurring jobs. These jobs need no key: the
+ * caller has locked the recurring job's row, which prevents a second job for the same
+ * occurrence.
  */
 public final class Occurrences {
 
@@ -28,7 +29,7 @@ public final class Occurrences {
 
 	/**
 	 * Accept a job for each occurrence.
-	 * @return the jobs, in the order of the occurrences
+	 * @return the job ids, in the order of the occurrences
 	 */
 	public List<UUID> accept(List<OccurrenceRequest> occurrences) {
 		List<JobRequest> requests = occurrences.stream()
@@ -40,7 +41,7 @@ public final class Occurrences {
 	/**
 	 * An occurrence that is due.
 	 *
-	 * @param job what is to be run, and how
+	 * @param job the job to create
 	 * @param text the occurrence as JSON text
 	 */
 	public record OccurrenceRequest(JobDefinition job, String text) {

@@ -13,22 +13,25 @@ import org.jspecify.annotations.Nullable;
  * The key of a request, with its mode and times.
  *
  * @param digest the hash that is stored
- * @param mode how the key is held, as it is stored
- * @param key the key itself, which stays in memory; {@code null} for a slot without one
- * @param timing how long the key is held, and when a delayed job runs
- * @param followUp whether the job waits for one of the same key that has started
+ * @param mode the key's mode, as it is stored
+ * @param key the raw key, which is never stored; {@code null} for a time slot without a
+ * key
+ * @param timing how long the key stays reserved, and when a debounced job runs
+ * @param followUp whether to queue a new job behind a job of the same key that has
+ * already started
  */
 record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, Timing timing, boolean followUp) {
 
 	/**
-	 * Whether a later request is compared with the one that holds the key.
+	 * Whether a later request with this key is compared with the stored request, and
+	 * refused if it differs.
 	 */
 	boolean isCompared() {
 		return this.mode == RequestMode.IDEMPOTENCY || this.mode == RequestMode.THROTTLE;
 	}
 
 	/**
-	 * Whether a later request changes the job that holds the key.
+	 * Whether a later request with this key can change the job that owns the key.
 	 */
 	boolean isReplaceable() {
 		return !isCompared() && this.mode != RequestMode.THROTTLE_SLOT;
@@ -39,7 +42,8 @@ record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, 
 	}
 
 	/**
-	 * The scope of the keys that have one. The others belong to a task and a queue.
+	 * Return the scope of a {@code Queue} key. Dedupe keys and time slots have none,
+	 * because they belong to a task and a queue.
 	 */
 	@Nullable String scope() {
 		boolean scoped = isCompared() || this.mode == RequestMode.DEBOUNCE;
@@ -47,7 +51,8 @@ record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, 
 	}
 
 	/**
-	 * The answer to the same request again.
+	 * Return the decision for an identical repeat of the request that created the given
+	 * job.
 	 */
 	Decision repeated(UUID jobId) {
 		return new Decision((this.mode == RequestMode.THROTTLE) ? RequestOutcome.COALESCED : RequestOutcome.REPLAYED,
@@ -59,16 +64,16 @@ record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, 
 	}
 
 	/**
-	 * The same key for a request that replaces an earlier request of the same batch.
+	 * Merge this key with the equal key of an earlier request in the same batch.
 	 */
 	RequestKey mergedWith(RequestKey earlier) {
 		Timing timing = (this.timing.preserve()) ? earlier.timing : this.timing;
-		// They share one job, so it follows up if either asks for that.
+		// Both requests share one job, so follow up if either request asks for it.
 		return new RequestKey(this.digest, this.mode, this.key, timing, this.followUp || earlier.followUp);
 	}
 
 	/**
-	 * The key as people may see it.
+	 * Return a form of the key that is safe to show in messages.
 	 */
 	@Override
 	public String toString() {
@@ -76,21 +81,21 @@ record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, 
 	}
 
 	/**
-	 * The times of a key.
+	 * The durations that apply to a key.
 	 *
-	 * @param windowMillis the ttl, the window or the length of a slot, {@code null} for a
-	 * key that is held as long as its job is stored
+	 * @param windowMillis the ttl, the window or the length of a time slot; {@code null}
+	 * if the key stays reserved as long as its job is stored
 	 * @param maxDelayMillis how long later requests may delay the job, {@code null} for
 	 * no bound
-	 * @param preserve whether later requests leave the time of the job as it is
-	 * @param keyWait how long the client can wait for the key, {@code null} for the
+	 * @param preserve whether later requests leave the job's due time unchanged
+	 * @param keyWait how long the client can wait for a locked key, {@code null} for the
 	 * default
 	 */
 	record Timing(@Nullable Long windowMillis, @Nullable Long maxDelayMillis, boolean preserve,
 			@Nullable Duration keyWait) {
 
 		/**
-		 * How long the key is held if no other request comes.
+		 * Return how long the key stays reserved if no further request arrives.
 		 */
 		@Nullable Long reservedMillis() {
 			return (this.windowMillis != null && this.maxDelayMillis != null)

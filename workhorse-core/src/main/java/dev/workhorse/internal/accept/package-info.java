@@ -3,17 +3,19 @@
  * and notifies workers after the commit.
  * <p>
  * A request inserts with {@code on conflict do nothing}: an update would rewrite the row
- * on a replay, and a unique violation would break the caller's transaction. If the key is
- * held, the request reads the holder. After waiting for a holder, it decides with a new
- * snapshot and time, because a window may have ended.
+ * on a replay, and a unique violation would abort the caller's transaction. If the key is
+ * taken, the request reads the key owner, which is the job that has the key. After
+ * waiting for a lock on that job, the request decides with a new snapshot and time,
+ * because a window may have ended.
  * <p>
  * If a new job must wait for a started one, {@code after_id} and {@code next_id} link the
- * two under the lock of the started run. {@code newer_id} records that a key has passed
- * on. A request never claims its job inside the caller's transaction, where a failed
+ * two under the lock of the started run. {@code newer_id} names the job that took over a
+ * key. A request never claims its job inside the caller's transaction, where a failed
  * claim would fail the caller's commit.
  * <p>
- * The first try of a batch usually begins with the inserts, against the lock order. Once
- * it has inserted a job, it therefore never waits for a holder, but starts over.
+ * The first round of a batch usually begins with the inserts, against the lock order.
+ * Once a batch has inserted a job, it therefore never waits for a key owner, but rolls
+ * back and starts over.
  */
 @NullMarked
 package dev.workhorse.internal.accept;

@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class ActivityReader {
 
 	/**
-	 * The kind that holds the longest wait in milliseconds instead of a count. Older
-	 * releases ignore unknown kinds only under this prefix.
+	 * The counter kind whose value is the longest queue wait in milliseconds, not a
+	 * count. Its name starts with {@code attempt.}, because older releases ignore unknown
+	 * kinds only under that prefix.
 	 */
 	static final String LONGEST_WAIT = "attempt.longest-wait";
 
@@ -52,13 +53,16 @@ final class ActivityReader {
 	}
 
 	/**
-	 * The counts of one queue, or of all.
+	 * The per-minute counts of one queue, or of all queues together.
 	 */
 	private static final class TimeSeries {
 
 		private final Map<String, long[]> countsByName = new TreeMap<>();
 
-		/** The jobs that started within a number of milliseconds. */
+		/**
+		 * A histogram of queue waits: the jobs started per minute, by the upper bound of
+		 * their wait in milliseconds.
+		 */
 		private final Map<Long, long[]> waits = new TreeMap<>();
 
 		private final long[] longestWaits = new long[JobActivity.MINUTES + 1];
@@ -91,7 +95,8 @@ final class ActivityReader {
 		}
 
 		/**
-		 * The time within which 95 of 100 have started.
+		 * Return the 95th percentile of the queue waits in a minute, in milliseconds, or
+		 * {@code null} if no job started.
 		 */
 		private @Nullable Long waitPercentile95(int minute) {
 			long all = this.waits.values().stream().mapToLong((counts) -> counts[minute]).sum();
@@ -99,8 +104,8 @@ final class ActivityReader {
 			for (Map.Entry<Long, long[]> wait : this.waits.entrySet()) {
 				seen += wait.getValue()[minute];
 				if (seen > 0 && seen * 100 >= all * 95) {
-					// Older nodes report no longest wait, so trust it only within the
-					// bucket.
+					// Older nodes report no longest wait, so use that value only if it
+					// falls into the percentile's bucket.
 					long longest = this.longestWaits[minute];
 					boolean inBucket = longest > 0
 							&& PostgresActivity.bucket(Duration.ofMillis(longest)) == wait.getKey();

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Counts what happens on this node, adds that to the counts of all nodes once a minute,
- * and reads the last hour.
+ * Counts the requests and attempts on this node, and adds these counts to the totals in
+ * the database once a minute. Also reads the totals of the last hour.
  */
 public final class PostgresActivity extends Loop implements WorkhorseListener {
 
@@ -35,7 +35,10 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 
 	private static final long MINUTE = 60_000;
 
-	/** Further queues share their counters until the counts are stored. */
+	/**
+	 * The max number of counters in memory. Beyond it, new queues are counted under the
+	 * name "other" until the counts are stored.
+	 */
 	private static final int MAX_COUNTERS = 20_000;
 
 	private final SchemaJdbc jdbc;
@@ -44,14 +47,16 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 
 	private final HistoryWriter history;
 
-	/** What this node has counted and not yet stored. */
+	/**
+	 * The counts of this node that are not stored yet.
+	 */
 	private final Map<Counter, Long> counts = new ConcurrentHashMap<>();
 
 	/**
 	 * Create the loop.
 	 * @param jdbc stores the counts
-	 * @param transaction where callers read them
-	 * @param history stored at the same times
+	 * @param transaction reads the counts for callers
+	 * @param history is stored whenever the counts are
 	 */
 	public PostgresActivity(SchemaJdbc jdbc, CallerTransaction transaction, HistoryWriter history) {
 		super("activity");
@@ -82,7 +87,8 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 	}
 
 	/**
-	 * The upper end in milliseconds of a range of times; there are two for each doubling.
+	 * Return the upper bound, in milliseconds, of the histogram bucket for a wait. The
+	 * bounds grow by a factor of the square root of two.
 	 */
 	static long bucket(Duration waited) {
 		double millis = Math.max(1, waited.toMillis());
@@ -116,8 +122,8 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 	}
 
 	/**
-	 * Store what was counted since the last time. Counts that cannot be stored wait for
-	 * the next time.
+	 * Store the counts since the last call. If that fails, the counts are kept for the
+	 * next call.
 	 */
 	void store() {
 		this.history.store();
@@ -135,8 +141,8 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 	}
 
 	/**
-	 * Read the last hour. What this node has not yet stored belongs to the current
-	 * minute.
+	 * Read the activity of the last hour. Counts that this node has not stored yet are
+	 * added to the current minute.
 	 */
 	public JobActivity lastHour() {
 		return this.transaction
@@ -145,7 +151,7 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 
 	private JobActivity read(ResultSet rows) throws SQLException {
 		ActivityReader reader = new ActivityReader();
-		// an hour without activity still has a row
+		// The query returns at least one row, even for an hour without activity.
 		rows.next();
 		Instant began = SqlValues.instant(rows, "began");
 		do {
@@ -161,7 +167,7 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 	}
 
 	/**
-	 * Something that is counted.
+	 * Identifies a counter.
 	 *
 	 * @param queue the queue
 	 * @param kind {@code request.<mode>.<outcome>}, {@code waited.<milliseconds>} or
@@ -174,7 +180,8 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 		}
 
 		/**
-		 * Return the unstored value, or {@code null} if there is none.
+		 * Return the part of a counter's value that is not stored yet, or {@code null} if
+		 * all of it is stored.
 		 */
 		@Nullable Long remainder(long now, long stored) {
 			if (now <= stored) {

@@ -1,5 +1,5 @@
 /**
- * Counts what happens, minute by minute, for all nodes together.
+ * Counts requests, attempts and queue waits per minute, across all nodes.
  */
 @NullMarked
 package dev.workhorse.internal.activity;

@@ -14,8 +14,9 @@ import org.springframework.validation.ObjectError;
 import org.springframework.validation.Validator;
 
 /**
- * Checks an answer with the application's validator. The message of a constraint is for
- * everybody only if it is one of the {@link DeclaredMessages}.
+ * Validates the payload of a signal with the application's validator. A constraint's
+ * message goes into the unmasked timeline only if {@link DeclaredMessages} finds that the
+ * message cannot contain payload data.
  */
 final class AnswerConstraints {
 

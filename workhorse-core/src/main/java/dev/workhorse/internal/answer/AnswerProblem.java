@@ -4,11 +4,11 @@ import dev.workhorse.InvalidRequestException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of an answer that does not fit the awaited type.
+ * A part of a signal's payload that does not fit the type that the handler awaits.
  *
- * @param field its path, such as {@code payload.lines[0].amount}
- * @param expected what it must be
- * @param found the kind of value that it is
+ * @param field the path of the part, such as {@code payload.lines[0].amount}
+ * @param expected a description of the expected value
+ * @param found the kind of value that was sent
  * @param unknownMember the name of a member that the type does not have
  */
 public record AnswerProblem(String field, String expected, String found, @Nullable String unknownMember) {
@@ -16,7 +16,8 @@ public record AnswerProblem(String field, String expected, String found, @Nullab
 	private static final int MAX_NAME_LENGTH = 60;
 
 	/**
-	 * The refusal for the sender, who may see a name that they typed.
+	 * Build the exception for the sender. It may name an unknown member, because the
+	 * sender typed that name.
 	 */
 	public InvalidRequestException refusal() {
 		String name = this.unknownMember;
@@ -28,7 +29,8 @@ public record AnswerProblem(String field, String expected, String found, @Nullab
 	}
 
 	/**
-	 * The text for the timeline, which is not masked and so repeats nothing typed.
+	 * Return the text for the timeline. The timeline is not masked, so the text contains
+	 * nothing that the sender typed.
 	 */
 	String text() {
 		return "'%s' must be %s but was %s".formatted(this.field, this.expected, this.found);

@@ -19,9 +19,9 @@ import org.springframework.util.ObjectUtils;
 import org.springframework.validation.ObjectError;
 
 /**
- * Recognizes the messages that cannot reveal an answer in any spelling: each of their
- * words stands in the declaration of their constraint. Bean Validation is optional, so it
- * is read by reflection.
+ * Recognizes validation messages that cannot reveal the validated value, because each of
+ * their words appears in the constraint's declaration. Bean Validation is an optional
+ * dependency, so this class calls it by reflection.
  */
 final class DeclaredMessages {
 
@@ -41,7 +41,7 @@ final class DeclaredMessages {
 					"getConstraintDescriptor");
 			Map<?, ?> attributes = (Map<?, ?>) get(constraint, "jakarta.validation.metadata.ConstraintDescriptor",
 					"getAttributes");
-			// A message in a bundle may name another.
+			// Resolve twice, because a message in a bundle may refer to another message.
 			String template = resolve(resolve(String.valueOf(attributes.get("message"))));
 			Set<String> declared = Stream
 				.concat(Stream.of(template), attributes.values().stream().map(ObjectUtils::nullSafeToString))
@@ -50,8 +50,8 @@ final class DeclaredMessages {
 			return !template.contains("validatedValue") && words(message).allMatch(declared::contains);
 		}
 		catch (ReflectiveOperationException | IllegalArgumentException ex) {
-			// It comes from another kind of validator, whose code may have put anything
-			// in it.
+			// The error does not come from Bean Validation, so its message could contain
+			// anything.
 			return false;
 		}
 	}

@@ -4,10 +4,12 @@ import dev.workhorse.PrintableText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a handler discards an answer.
+ * The reason why a handler discards the payload of a signal.
  *
- * @param text for the timeline, which is not masked, so it repeats nothing typed
- * @param message what the application's code said, which is masked like an error message
+ * @param text the text for the timeline, which is not masked and so contains nothing that
+ * the sender typed
+ * @param message the message from the application's code, which is masked like an error
+ * message
  */
 public record DiscardReason(String text, @Nullable String message) {
 

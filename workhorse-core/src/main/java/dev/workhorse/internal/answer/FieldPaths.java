@@ -14,8 +14,9 @@ import dev.workhorse.payload.internal.JacksonMembers;
 import org.springframework.core.ResolvableType;
 
 /**
- * Turns the path that a codec or validator reports into that of a field of the form, such
- * as {@code payload.lines[0].unit_price}. It never contains a name that was typed.
+ * Converts the error path of a codec or validator into the path of a form field, such as
+ * {@code payload.lines[0].unit_price}. The result contains only names that the class
+ * declares, and none that the sender typed.
  */
 final class FieldPaths {
 
@@ -30,14 +31,16 @@ final class FieldPaths {
 	}
 
 	/**
-	 * Follow a path of JSON names as far as the class declares them.
+	 * Convert a path of JSON names. The result ends before the first name that the class
+	 * does not declare.
 	 */
 	String ofJson(Class<?> type, String path) {
 		return follow(type, path, PayloadMember::name, false);
 	}
 
 	/**
-	 * Follow a path of Java properties, in which only the keys of maps were typed.
+	 * Convert a path of Java properties. Unknown names are kept, because only the map
+	 * keys in such a path come from the sender.
 	 */
 	String ofProperty(Class<?> type, String path) {
 		return follow(type, path, PayloadMember::fieldName, true);
@@ -51,7 +54,8 @@ final class FieldPaths {
 			String segment = segments.group();
 			type = (type.toClass() == Optional.class) ? type.getGeneric() : type;
 			if (Map.class.isAssignableFrom(type.toClass())) {
-				// A key can contain separators, so the rest cannot be told from it.
+				// A map key can contain dots and brackets, so the rest of the path cannot
+				// be separated from the key.
 				return field + ".*";
 			}
 			if (segments.group(1) != null) {

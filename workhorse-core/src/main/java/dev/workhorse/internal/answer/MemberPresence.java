@@ -16,31 +16,40 @@ import org.springframework.core.ResolvableType;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Whether an answer must have a member.
+ * Whether a member of a signal's payload is required, according to the awaited class.
  */
 enum MemberPresence {
 
-	/** The handler relies on a value. */
+	/**
+	 * The member must be present and not {@code null}.
+	 */
 	REQUIRED,
 
 	/** The class allows {@code null}. */
 	NULLABLE,
 
-	/** The class has an initial value, and does not allow {@code null}. */
+	/**
+	 * The member may be left out because its field has an initial value, but it must not
+	 * be {@code null}.
+	 */
 	DEFAULTED,
 
-	/** The class does not say. */
+	/**
+	 * The class does not declare whether the member may be {@code null}.
+	 */
 	UNSPECIFIED;
 
 	/**
-	 * Decide for one member of a class.
-	 * @param empty the value that the codec reads from an empty object, if it can
+	 * Determine the presence of one member of a class.
+	 * @param empty the instance that the codec reads from an empty JSON object,
+	 * {@code null} if that fails
 	 */
 	static MemberPresence of(Class<?> owner, PayloadMember member, @Nullable Object empty) {
 		if (member.isRequired()) {
 			return REQUIRED;
 		}
-		// Jackson's Kotlin module knows nullness and defaults, and has answered above.
+		// Jackson's Kotlin module knows about nullability and defaults, so isRequired()
+		// has already covered every required member.
 		if (KotlinDetector.isKotlinType(owner)) {
 			return NULLABLE;
 		}
@@ -59,7 +68,8 @@ enum MemberPresence {
 		return (empty != null && hasInitialValue(field, empty)) ? DEFAULTED : REQUIRED;
 	}
 
-	// A handler would take the absence of these for one of their values.
+	// For these types, a handler would mistake a missing value for a real one, such as
+	// false or 0.
 	private static boolean isChoiceOrPrimitive(Class<?> type) {
 		return type.isPrimitive() || type.isEnum() || type == Boolean.class;
 	}

@@ -23,8 +23,9 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * Describes enums, numbers, booleans and text. An application can give each of them
- * another form, so an example must first pass through its codec.
+ * Builds the JSON Schema of enums, numbers, booleans and text. An application can
+ * customize how each of these is serialized, so an example value is first sent through
+ * the application's codec to confirm the usual form.
  */
 final class ScalarSchemas {
 

@@ -18,7 +18,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The values of a schema's {@code format}. Their labels are stored.
+ * The string formats that a schema's {@code format} keyword can name. Their labels are
+ * stored, so they must not change.
  */
 enum TextFormat {
 
@@ -96,7 +97,8 @@ enum TextFormat {
 		}
 	}
 
-	// UUID.fromString pads groups that are too short.
+	// UUID.fromString accepts groups that are too short, so compare the result with the
+	// input.
 	private static void parseUuid(String text) {
 		if (!java.util.UUID.fromString(text).toString().equalsIgnoreCase(text)) {
 			throw new IllegalArgumentException("Not a UUID in its full form");

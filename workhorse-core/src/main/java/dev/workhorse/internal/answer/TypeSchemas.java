@@ -30,8 +30,9 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Describes a class as JSON Schema, the way a codec reads it. A part that it cannot
- * describe, or that exceeds the bounds, gets the empty schema, which allows any JSON.
+ * Builds the JSON Schema of a class, as the codec reads that class. A part that cannot be
+ * described, or that exceeds the size or depth limit, gets the empty schema, which allows
+ * any JSON.
  */
 final class TypeSchemas {
 
@@ -51,7 +52,7 @@ final class TypeSchemas {
 	}
 
 	/**
-	 * Describe as many levels of a class as fit the bounds.
+	 * Describe a class to the greatest depth that stays within the size limit.
 	 */
 	AnswerSchema describe(Class<?> type) {
 		ObjectNode fitting = any();
@@ -72,8 +73,8 @@ final class TypeSchemas {
 	}
 
 	/**
-	 * Whether a signal needs a payload. Its absence can stand for no text or no list, but
-	 * not for a choice or for a class of the application.
+	 * Whether a signal of this type must have a payload. Enums, booleans and the
+	 * application's own classes need one. Text, lists and other JDK types may be absent.
 	 */
 	static boolean needsValue(Class<?> type) {
 		return !ClassUtils.isVoidType(type) && !type.isArray()
@@ -92,7 +93,8 @@ final class TypeSchemas {
 			return (depth > 0) ? container(type, depth - 1) : any();
 		}
 		catch (RuntimeException | LinkageError ex) {
-			// The application's code runs here, and a form is not worth a failed job.
+			// The application's serializers may throw here. The schema only serves an
+			// input form, so that must not fail the job.
 			logger.debug("Could not describe {}; its answers are typed as JSON", type, ex);
 			return any();
 		}
@@ -115,7 +117,8 @@ final class TypeSchemas {
 		return (members != null) ? object(type, members, depth) : anyOf(raw);
 	}
 
-	// Jackson 2 and 3 share these annotations.
+	// Describes a polymorphic class by the names of its subtypes. The annotations are the
+	// same in Jackson 2 and 3.
 	private static ObjectNode anyOf(Class<?> type) {
 		JsonTypeInfo info = type.getAnnotation(JsonTypeInfo.class);
 		JsonSubTypes subtypes = type.getAnnotation(JsonSubTypes.class);
@@ -185,7 +188,8 @@ final class TypeSchemas {
 		}
 	}
 
-	// Jackson may sort members by name, but a form should follow the class.
+	// Jackson may sort members by name, but an input form should list them in the order
+	// of the class's fields.
 	private static List<PayloadMember> inDeclaredOrder(Class<?> type, List<PayloadMember> members) {
 		List<String> fields = new ArrayList<>();
 		ReflectionUtils.doWithFields(type, (field) -> fields.add(field.getName()));

@@ -7,12 +7,15 @@ import java.util.stream.Stream;
 import dev.workhorse.handler.RetryLaterException;
 
 /**
- * Recognizes the failures of a validator that lie with a database or service that it
- * asks. The same answer may pass at the next attempt, so it must be kept.
+ * Recognizes when a validator fails because a database or service that it calls is
+ * unavailable. The signal must then be kept, because it may pass at the next attempt.
  */
 final class ValidatorOutages {
 
-	/** Names, because some of these classes may be absent. */
+	/**
+	 * The exception classes that indicate an outage. They are listed by name, because
+	 * some may not be on the class path.
+	 */
 	private static final Set<String> TYPES = Set.of("java.io.InterruptedIOException", "java.lang.InterruptedException",
 			"java.net.SocketException", "java.net.UnknownHostException", "java.net.http.HttpTimeoutException",
 			"java.sql.SQLRecoverableException", "java.sql.SQLTransientException",

@@ -11,9 +11,9 @@ import java.util.stream.StreamSupport;
 import com.fasterxml.jackson.databind.JsonNode;
 
 /**
- * The rule of a schema for one value, without those for its members and elements. Unlike
- * JSON Schema, it accepts scalars that convert without loss, such as {@code "12.50"} for
- * a number, because programs send them.
+ * Checks one JSON value against its schema, without checking its members or elements.
+ * Unlike JSON Schema, this accepts scalars that convert without loss, such as
+ * {@code "12.50"} for a number, because programs send them.
  *
  * @param schema the schema of the value
  */
@@ -64,7 +64,7 @@ record ValueRule(JsonNode schema) {
 	}
 
 	/**
-	 * Describe a refused value without repeating it.
+	 * Describe the kind of a refused value for a message, without quoting the value.
 	 */
 	String found(JsonNode value) {
 		if (type().equals("integer") && isInteger(value)) {

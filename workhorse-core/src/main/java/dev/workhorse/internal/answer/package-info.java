@@ -1,8 +1,9 @@
 /**
- * Describes the type of an awaited signal, and checks the answers that people type.
+ * Describes the type of an awaited signal as JSON Schema, and checks the payloads that
+ * people type for it, which this package calls answers.
  * <p>
- * The schema has no copy of the rules of the codec or the {@code Validator}, which only
- * the handler runs. The page checks only required fields and JSON syntax.
+ * The schema does not include the rules of the codec or the {@code Validator}; only the
+ * handler runs those. The page checks only required fields and JSON syntax.
  */
 @NullMarked
 package dev.workhorse.internal.answer;

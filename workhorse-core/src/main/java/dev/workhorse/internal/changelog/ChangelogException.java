@@ -1,8 +1,8 @@
 package dev.workhorse.internal.changelog;
 
 /**
- * Liquibase could not apply a file. Its own exceptions cannot be caught by type, because
- * they belong to another class loader.
+ * Thrown if Liquibase could not apply a changelog file. Liquibase's own exceptions cannot
+ * be caught by type, because another class loader loads them.
  */
 public final class ChangelogException extends Exception {
 

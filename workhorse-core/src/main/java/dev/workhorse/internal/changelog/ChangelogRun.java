@@ -3,18 +3,18 @@ package dev.workhorse.internal.changelog;
 import java.sql.Connection;
 
 /**
- * One file for Liquibase to apply.
+ * A changelog file for Liquibase to apply.
  *
  * @param path the name under which Liquibase records the file
- * @param sql its text, without placeholders: Liquibase would fill them from system
- * properties and the environment first
+ * @param sql the file's text with all placeholders replaced, because Liquibase would
+ * prefer values from system properties and the environment
  * @param tables where Liquibase keeps its records
  * @param beforeChange called before each change
  */
 public record ChangelogRun(String path, String sql, Tables tables, BeforeChange beforeChange) {
 
 	/**
-	 * The tables of Liquibase.
+	 * The tables in which Liquibase keeps its records.
 	 *
 	 * @param schema their schema
 	 * @param log the table of applied change sets
@@ -32,12 +32,14 @@ public record ChangelogRun(String path, String sql, Tables tables, BeforeChange 
 	}
 
 	/**
-	 * Prepares the connection for a change.
+	 * A callback that prepares the connection before Liquibase runs a change.
 	 */
 	@FunctionalInterface
 	public interface BeforeChange {
 
-		/** Prepares nothing. */
+		/**
+		 * A callback that does nothing.
+		 */
 		BeforeChange NOTHING = (connection, inTransaction) -> {
 		};
 

@@ -18,18 +18,24 @@ import org.springframework.core.NativeDetector;
 import org.springframework.util.ClassUtils;
 
 /**
- * Applies a file with a copy of Liquibase that nobody else is using. Liquibase keeps its
- * state in static fields and inherited thread-locals, and resets it after each update. So
- * each run has a {@link LiquibaseClassLoader} and a thread to itself.
+ * Applies a changelog file with a private copy of Liquibase's classes, so that it cannot
+ * interfere with the application's own use of Liquibase. Liquibase keeps its state in
+ * static fields and inherited thread-locals, and resets it after each update. So each run
+ * gets exclusive use of a {@link LiquibaseClassLoader} and a thread.
  */
 public final class IsolatedLiquibase {
 
-	/** The oldest version that works. */
+	/**
+	 * The oldest version of Liquibase that Workhorse supports.
+	 */
 	public static final String OLDEST_VERSION = "4.20";
 
 	private static final ClassLoader LIBRARIES = IsolatedLiquibase.class.getClassLoader();
 
-	/** Kept for the next file or store, because loading a copy takes about a second. */
+	/**
+	 * Class loaders with a copy of Liquibase that no run is using. They are reused,
+	 * because loading a copy takes about a second.
+	 */
 	private static final Deque<SoftReference<ClassLoader>> idleCopies = new ConcurrentLinkedDeque<>();
 
 	private IsolatedLiquibase() {
@@ -44,7 +50,8 @@ public final class IsolatedLiquibase {
 	 */
 	public static void apply(ChangelogRun run, DataSource dataSource) throws ChangelogException {
 		try (Connection connection = dataSource.getConnection()) {
-			// a lazy DataSource must choose its database on the caller's thread
+			// Make a lazy DataSource choose its database now, while still on the caller's
+			// thread.
 			connection.getMetaData();
 			apply(run, connection);
 		}
@@ -55,8 +62,8 @@ public final class IsolatedLiquibase {
 
 	private static void apply(ChangelogRun run, Connection connection) throws ChangelogException {
 		if (NativeDetector.inNativeImage()) {
-			// An image cannot load classes again. The new thread still gets a new root
-			// scope.
+			// A native image cannot load a second copy of the classes. A new thread at
+			// least gets its own Liquibase root scope.
 			runOnNewThread(LIBRARIES, () -> new LiquibaseUpdate(run, connection).call());
 			return;
 		}
@@ -82,7 +89,8 @@ public final class IsolatedLiquibase {
 		return new LiquibaseClassLoader(LIBRARIES);
 	}
 
-	// An interrupt does not end the wait, because the thread is using the connection.
+	// The wait ignores interrupts, because the new thread is still using the caller's
+	// connection.
 	private static void runOnNewThread(ClassLoader loader, Callable<?> update) throws ChangelogException {
 		CompletableFuture<Object> done = new CompletableFuture<>();
 		Thread thread = SharedThreads.newThread("changelog", () -> {

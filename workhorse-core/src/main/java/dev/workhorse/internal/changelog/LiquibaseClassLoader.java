@@ -8,9 +8,10 @@ import java.util.Enumeration;
 import java.util.List;
 
 /**
- * Loads a second copy of the application's Liquibase, and of {@link LiquibaseUpdate},
- * which calls it. The copy finds no extensions and no sources of settings. It reads the
- * classes as resources of its parent, so it also works inside an executable jar.
+ * Loads a second copy of the application's Liquibase classes, and of
+ * {@link LiquibaseUpdate}, which calls them. The copy sees no Liquibase extensions,
+ * system properties or environment variables. The class files are read as resources of
+ * the parent loader, so this also works inside an executable jar.
  */
 final class LiquibaseClassLoader extends ClassLoader {
 
@@ -18,7 +19,10 @@ final class LiquibaseClassLoader extends ClassLoader {
 
 	private static final String SERVICES = "META-INF/services/liquibase.";
 
-	/** Lists the readers of system properties and environment variables. */
+	/**
+	 * The service file that registers Liquibase's readers of system properties and
+	 * environment variables.
+	 */
 	private static final String SETTINGS = SERVICES + "configuration.ConfigurationValueProvider";
 
 	private static final String CORE_CLASS = "liquibase/Liquibase.class";

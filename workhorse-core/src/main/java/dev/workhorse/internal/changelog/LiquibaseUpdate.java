@@ -38,10 +38,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * The only class that calls Liquibase. {@link LiquibaseClassLoader} loads it again, so it
- * can use only the public members of its package. The application decides the version of
- * Liquibase, so it calls only what all versions since
- * {@link IsolatedLiquibase#OLDEST_VERSION} have.
+ * The only class that calls Liquibase. {@link LiquibaseClassLoader} loads this class a
+ * second time, so it can use only public members of its package. The application chooses
+ * the Liquibase version, so call only methods that exist in all versions since
+ * {@link IsolatedLiquibase#OLDEST_VERSION}.
  */
 public final class LiquibaseUpdate implements Callable<ChangelogRun> {
 
@@ -49,10 +49,16 @@ public final class LiquibaseUpdate implements Callable<ChangelogRun> {
 
 	private final Connection connection;
 
-	/** Kept because Liquibase reports a later error if the session has ended. */
+	/**
+	 * The failure of a change set. It is kept because Liquibase throws a follow-up error
+	 * instead if the database session has ended.
+	 */
 	private @Nullable Exception failure;
 
-	/** Whether Liquibase's next commit is that of a change without its record. */
+	/**
+	 * Whether to ignore Liquibase's next commit, which would commit a change set without
+	 * its changelog row.
+	 */
 	private boolean skipCommit;
 
 	public LiquibaseUpdate(ChangelogRun run, Connection connection) {
@@ -85,17 +91,17 @@ public final class LiquibaseUpdate implements Callable<ChangelogRun> {
 		database.setDatabaseChangeLogLockTableName(this.run.tables().lock());
 		try (Liquibase liquibase = new Liquibase(this.run.path(), new OneFile(), database)) {
 			liquibase.setChangeExecListener(new Listener());
-			// Liquibase caches "nothing to do" by database and contexts, and would skip
-			// other
-			// files and schemas. Our change sets name no context, so they run in any.
+			// Pass a random context, because Liquibase caches "nothing to do" by database
+			// and contexts, and would skip other files and schemas. Workhorse's change
+			// sets name no context, so they run in any.
 			liquibase.update(new Contexts(UUID.randomUUID().toString()), new LabelExpression());
 		}
 	}
 
 	/**
-	 * Commits a change set together with its record. Liquibase commits first the one and
-	 * then the other, so a node that died in between would leave a change that every
-	 * later start repeats, and fails on.
+	 * Commits a change set together with its row in the changelog table. Liquibase would
+	 * commit them separately. If a node died in between, every later start would repeat
+	 * the change and fail.
 	 */
 	private final class RecordingConnection extends JdbcConnection {
 
@@ -136,8 +142,9 @@ public final class LiquibaseUpdate implements Callable<ChangelogRun> {
 	}
 
 	/**
-	 * Logs at debug level, because Workhorse reports its own progress and failures. The
-	 * loggers named {@code liquibase} belong to the application.
+	 * Redirects Liquibase's log to Workhorse's logger at debug level, because Workhorse
+	 * reports progress and failures itself. The loggers named {@code liquibase} are left
+	 * to the application.
 	 */
 	private static final class DebugLog extends AbstractLogService {
 
@@ -206,7 +213,8 @@ public final class LiquibaseUpdate implements Callable<ChangelogRun> {
 			return true;
 		}
 
-		// Liquibase calls this only for an include, and our files have none.
+		// Liquibase calls this method only for an include, and Workhorse's changelogs
+		// have none.
 		@Override
 		public Resource resolve(String other) {
 			throw new UnsupportedOperationException("A changelog of Workhorse cannot include " + other);

@@ -1,5 +1,6 @@
 /**
- * Runs changelogs with Liquibase, isolated from the application's use of it.
+ * Runs Workhorse's changelogs with Liquibase, isolated from the application's own use of
+ * Liquibase.
  */
 @NullMarked
 package dev.workhorse.internal.changelog;

@@ -1,5 +1,5 @@
 /**
- * Emitting events and declaring who subscribes to them.
+ * Emits events and stores the subscriptions of handlers.
  */
 @NullMarked
 package dev.workhorse.internal.event;

@@ -1,11 +1,14 @@
 package dev.workhorse.internal.job;
 
 /**
- * How far Workhorse looks into a queue for the jobs of a batch.
+ * Limits how many ready jobs of a queue are scanned to collect a batch.
  */
 public final class BatchScan {
 
-	/** Behind a backlog of this many ready jobs, no job lingers for a batch. */
+	/**
+	 * The max number of ready jobs that are scanned. If a queue has more, the batch
+	 * linger does not apply, and a batch starts without waiting to fill up.
+	 */
 	public static final int MAX_CANDIDATES = 5_000;
 
 	private BatchScan() {

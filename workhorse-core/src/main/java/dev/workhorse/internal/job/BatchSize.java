@@ -8,8 +8,8 @@ import dev.workhorse.internal.json.BoundedJson;
 import dev.workhorse.internal.json.HeapShare;
 
 /**
- * Adds up the payloads of a batch while it is read, and refuses it before it fills the
- * heap.
+ * Adds up the payload sizes of a batch while its requests are serialized, and refuses the
+ * batch before it fills the heap.
  */
 final class BatchSize {
 
@@ -26,7 +26,8 @@ final class BatchSize {
 	void add(String payload) {
 		this.payloads.add(payload);
 		this.characters += payload.length();
-		// most batches are too short to need measuring
+		// Skip counting UTF-8 bytes while even the worst case is within the limit. A
+		// single payload is always allowed.
 		if (this.characters * MAX_BYTES_PER_CHAR <= HeapShare.CALL || this.payloads.size() == 1) {
 			return;
 		}

@@ -10,23 +10,27 @@ import org.jspecify.annotations.Nullable;
 /**
  * Defaults and limits of enqueue requests.
  *
- * @param idempotencyTtl the ttl of keys given without one
- * @param maxAttempts the number of attempts of jobs enqueued without one
- * @param retryPolicy the retry policy of jobs enqueued without one
- * @param keyWait the longest wait for another transaction to decide about a key,
+ * @param idempotencyTtl the default ttl of idempotency keys
+ * @param maxAttempts the default number of attempts
+ * @param retryPolicy the default retry policy
+ * @param keyWait the longest wait for a key that another transaction has locked,
  * {@code null} for the default of {@code KeyWait}
  * @param maxPayloadBytes the largest payload in bytes of JSON text
  */
 public record EnqueueSettings(Duration idempotencyTtl, int maxAttempts, RetryPolicy retryPolicy,
 		@Nullable Duration keyWait, int maxPayloadBytes) {
 
-	/** The largest payload unless configured otherwise. */
+	/**
+	 * The default limit for the size of a payload.
+	 */
 	public static final int DEFAULT_MAX_PAYLOAD_BYTES = 1024 * 1024;
 
 	/** The highest limit that can be configured for payloads. */
 	public static final int HIGHEST_MAX_PAYLOAD_BYTES = 16 * 1024 * 1024;
 
-	/** The settings of an application that configures nothing. */
+	/**
+	 * The default settings.
+	 */
 	public static final EnqueueSettings DEFAULTS = new EnqueueSettings(Duration.ofHours(24), 25,
 			RetryPolicy.polynomial(), null, DEFAULT_MAX_PAYLOAD_BYTES);
 

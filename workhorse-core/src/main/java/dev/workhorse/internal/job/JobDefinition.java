@@ -9,14 +9,15 @@ import dev.workhorse.internal.sql.SqlValues;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job as it was requested; the same for a new request and a stored one.
+ * The definition of a job as the caller requested it. Used for both new requests and
+ * stored jobs.
  *
  * @param queue the queue
  * @param type the job type
  * @param payload the payload as JSON text
  * @param priority the priority
- * @param concurrencyKey what it works on, {@code null} for none
- * @param runAt the time asked for, {@code null} for at once
+ * @param concurrencyKey the key for per-key limits and ordering, {@code null} for none
+ * @param runAt the requested start time, {@code null} for none
  * @param tags the tags, sorted
  * @param options the other options
  */
@@ -36,7 +37,7 @@ public record JobDefinition(String queue, String type, String payload, int prior
 	}
 
 	/**
-	 * The same job at another time.
+	 * Return a copy with another start time.
 	 * @param runAt the time
 	 * @return the definition
 	 */

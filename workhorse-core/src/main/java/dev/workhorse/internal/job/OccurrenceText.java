@@ -10,7 +10,7 @@ import dev.workhorse.recurring.Occurrence;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An occurrence as it is kept with its job.
+ * Converts an {@link Occurrence} to and from the JSON that is stored with its job.
  */
 public final class OccurrenceText {
 
@@ -18,9 +18,9 @@ public final class OccurrenceText {
 	}
 
 	/**
-	 * Write an occurrence.
-	 * @param runNow who wanted it to run at once, and why, as a JSON object; {@code null}
-	 * for a planned one
+	 * Write an occurrence as JSON.
+	 * @param runNow the actor and the reason of a manual run as a JSON object,
+	 * {@code null} for a planned run
 	 */
 	public static String write(Occurrence occurrence, @Nullable String runNow) {
 		ObjectNode json = (runNow != null) ? (ObjectNode) JsonText.read(runNow) : JsonNodeFactory.instance.objectNode();
@@ -32,8 +32,8 @@ public final class OccurrenceText {
 	}
 
 	/**
-	 * Read an occurrence.
-	 * @param json the JSON text, {@code null} for a job that was made in another way
+	 * Read an occurrence from JSON.
+	 * @param json the JSON text, {@code null} for a job that no recurring job created
 	 */
 	public static @Nullable Occurrence read(@Nullable String json) {
 		if (json == null) {

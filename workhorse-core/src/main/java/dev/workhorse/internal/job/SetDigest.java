@@ -10,8 +10,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Hashes texts whose order does not matter, so that a long list can be compared without
- * being stored. Digests are stored: their form must not change.
+ * Hashes a collection of strings regardless of their order, so that a long list can be
+ * compared without being stored. Digests are stored, so the algorithm must not change.
  */
 public final class SetDigest {
 

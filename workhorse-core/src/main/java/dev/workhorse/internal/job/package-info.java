@@ -1,5 +1,6 @@
 /**
- * The definition of a job: read from what callers pass, checked, and handed to SQL.
+ * Builds and validates job definitions from callers' arguments, and converts them to and
+ * from their stored form.
  */
 @NullMarked
 package dev.workhorse.internal.job;

@@ -22,26 +22,34 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
 
 /**
- * Watches the {@linkplain StateField#doubtful() doubtful} fields within the values of one
- * class. A field that is lost looks intact while it has its initial value, so each is
- * watched until it has had two values. Most classes have none.
+ * Tracks the fields, in the values of one class, that {@linkplain StateField#atRisk() may
+ * not survive} a JSON round trip. A lost field looks intact while it has its initial
+ * value, so each field is watched until it has had two different values. Most classes
+ * have no such fields.
  */
 final class AtRiskFields {
 
-	/** The bound of a type variable can refer to itself. */
+	/**
+	 * Limits the recursion into generic types, because the bound of a type variable can
+	 * refer to the variable itself.
+	 */
 	private static final int MAX_GENERICS_DEPTH = 5;
 
-	/** The fields that lead to a doubtful one. */
+	/**
+	 * The fields through which an at-risk field of a nested object can be reached.
+	 */
 	private final Set<Field> fieldsOnPath = ConcurrentHashMap.newKeySet();
 
-	/** The doubtful fields that have not had two values. */
+	/**
+	 * The at-risk fields that have not yet had two different values.
+	 */
 	private final Set<Field> watched = ConcurrentHashMap.newKeySet();
 
 	private final Map<Field, Integer> firstValues = new ConcurrentHashMap<>();
 
 	/**
-	 * Find the fields from the declared types, and from the first value where those do
-	 * not tell, as in an {@code Envelope<T>}.
+	 * Find the at-risk fields from the declared types. Where those are not enough, as in
+	 * an {@code Envelope<T>}, use the runtime types in the first value.
 	 */
 	AtRiskFields(Object first) {
 		Set<Class<?>> explored = new HashSet<>();
@@ -108,7 +116,8 @@ final class AtRiskFields {
 	}
 
 	/**
-	 * Return whether a watched field has its first or second value in the given one.
+	 * Return whether the given object has the first or second distinct value of a watched
+	 * field.
 	 */
 	boolean seesNewValue(Object root) {
 		AtomicBoolean seen = new AtomicBoolean();
@@ -121,7 +130,7 @@ final class AtRiskFields {
 	}
 
 	private boolean isNew(StateField state, @Nullable Object value) {
-		// only a hash is kept, because values may be secret
+		// Keep only a hash of the value, because values may be secret.
 		int current = (state.isComparable()) ? Objects.hashCode(value)
 				: Boolean.hashCode(LostProperties.isUnset(value));
 		Integer first = this.firstValues.get(state.field());
@@ -133,7 +142,7 @@ final class AtRiskFields {
 	}
 
 	/**
-	 * Visits the fields of a bounded number of objects.
+	 * Traverses an object graph and visits the fields of a limited number of objects.
 	 */
 	private static final class Walk {
 
@@ -184,7 +193,9 @@ final class AtRiskFields {
 	private interface Visitor {
 
 		/**
-		 * Visit a field of an object, which the holder refers to unless it is the root.
+		 * Visit a field of an object.
+		 * @param parentField the field that refers to the object, {@code null} for the
+		 * root
 		 */
 		void visit(@Nullable Field parentField, Class<?> owner, StateField state, @Nullable Object value);
 

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.TransientDataAccessResourceException;
 
 /**
- * Collects the JSON of a value, and stops the codec once the text is far too long.
- * {@link JsonCanonicalizer} checks the exact size afterwards.
+ * A writer that collects the JSON of a value, and aborts the serialization once the text
+ * is far over its size limit. {@link JsonCanonicalizer} checks the exact size afterwards.
  */
 public final class BoundedJson extends Writer {
 
 	/**
-	 * Text that exceeds its bound by less is completed, so that the error can name its
-	 * size.
+	 * How far the text may exceed its limit before the serialization is aborted. Within
+	 * this margin, the error message can state the exact size.
 	 */
 	private static final int MARGIN = 1024 * 1024;
 
@@ -39,7 +39,8 @@ public final class BoundedJson extends Writer {
 		try {
 			codec.writeTo(value, json);
 			if (json.pieces.isEmpty()) {
-				// a proxy of the interface may not pass on its default methods
+				// Nothing was written, probably because a proxy of PayloadCodec does not
+				// forward default methods.
 				json.write(codec.write(value));
 			}
 		}
@@ -48,7 +49,7 @@ public final class BoundedJson extends Writer {
 			throw new PayloadException("Cannot write the %s as JSON; check the PayloadCodec".formatted(field), ex);
 		}
 		catch (RuntimeException ex) {
-			// codecs wrap the exception of their target
+			// A codec may wrap this writer's IOException in an unchecked exception.
 			json.refuseOverflow(field, maxBytes);
 			throw ex;
 		}
@@ -59,7 +60,8 @@ public final class BoundedJson extends Writer {
 		long bytes = 0;
 		for (int i = 0; i < text.length(); i++) {
 			char character = text.charAt(i);
-			// the two halves of a surrogate pair make four bytes together
+			// Each half of a surrogate pair counts as two bytes, so the pair counts as
+			// four.
 			bytes += (character < 0x80) ? 1 : (character < 0x800 || Character.isSurrogate(character)) ? 2 : 3;
 		}
 		return bytes;

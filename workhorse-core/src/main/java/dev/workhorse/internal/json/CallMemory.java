@@ -11,17 +11,20 @@ import org.springframework.dao.TransientDataAccessResourceException;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Bounds the JSON that the calls of a JVM hold at the same time. A call learns its size
- * only while it writes, so one call at a time may exceed the shared budget. Otherwise all
- * calls could wait for each other halfway.
+ * Limits how much serialized JSON all concurrent calls in a JVM keep in memory. A call
+ * learns its size only while it serializes, so one call at a time may exceed the shared
+ * budget. Otherwise all calls could end up waiting for each other.
  * <p>
- * The calls that hold the budget may need the connection or the locks of a transaction
- * that waits here. When they stall, such a transaction may overdraw the budget by a
- * third. The connection pool bounds how many do so.
+ * The calls that occupy the budget may need the connection or the locks of a transaction
+ * that is waiting here. If they stall, a call in a transaction may therefore exceed the
+ * budget by a third. The connection pool limits how many calls do so.
  */
 public final class CallMemory {
 
-	/** Characters that a call may write before it reserves them. */
+	/**
+	 * The number of characters that a call may write before it must reserve them from the
+	 * shared budget.
+	 */
 	private static final int MAX_UNRESERVED_CHARACTERS = 64 * 1024;
 
 	private static final CallMemory SHARED = new CallMemory(HeapShare.CONCURRENT_CALLS, Duration.ofSeconds(2),
@@ -52,7 +55,8 @@ public final class CallMemory {
 	}
 
 	/**
-	 * Run a call, and count the JSON that it writes until it returns.
+	 * Run a call, and charge the JSON that it writes to the shared budget until it
+	 * returns.
 	 */
 	public static <T> T within(Supplier<T> work) {
 		return SHARED.run(work);
@@ -60,7 +64,8 @@ public final class CallMemory {
 
 	<T> T run(Supplier<T> work) {
 		if (CURRENT_CALL.get() != null) {
-			// a call from a listener or interceptor must not wait for its own thread
+			// A nested call, as from a listener or interceptor, shares the outer call's
+			// reservation. Otherwise the thread could wait for itself.
 			return work.get();
 		}
 		Call call = new Call();
@@ -77,7 +82,8 @@ public final class CallMemory {
 	}
 
 	/**
-	 * Count characters for the call on this thread, if there is one. May wait.
+	 * Charge characters to the call on this thread, if there is one. Blocks while the
+	 * budget is used up.
 	 */
 	static void add(int characters) {
 		Call call = CURRENT_CALL.get();
@@ -112,7 +118,8 @@ public final class CallMemory {
 					this.released.awaitNanos(Math.min(deadline - now, untilStalled));
 				}
 				else {
-					// the other call may be waiting for this thread's transaction
+					// Give up, because the call that is over budget may be waiting for
+					// this thread's transaction.
 					throw new TransientDataAccessResourceException(
 							("Waited %d s for other calls that hold more than %,d "
 									+ "characters of payloads; try again, send smaller batches, or raise the max heap")

@@ -12,8 +12,9 @@ import com.fasterxml.jackson.core.JsonToken;
 import dev.workhorse.internal.json.ChainedText.Piece;
 
 /**
- * Writes a value in canonical form while it reads it. It builds no tree: each member of
- * an object is a run of pieces of the text, and the runs are sorted when the object ends.
+ * Converts JSON tokens to canonical text in one pass, without building a tree. Each
+ * member of an object is written as pieces of a {@link ChainedText}, which are sorted by
+ * member name when the object ends.
  */
 final class CanonicalText {
 
@@ -32,8 +33,8 @@ final class CanonicalText {
 
 	/**
 	 * Read a value and write it in canonical form.
-	 * @param tokens the text, of which nothing has been read
-	 * @param length about how long the form is
+	 * @param tokens the tokens, none of which has been read yet
+	 * @param length the estimated length of the result
 	 */
 	static String of(CheckedTokens tokens, int length) throws IOException {
 		CanonicalText canonical = new CanonicalText(tokens, length);
@@ -75,8 +76,8 @@ final class CanonicalText {
 	}
 
 	/**
-	 * Chain members in the order of their names. The last of duplicates counts, as in
-	 * {@code jsonb}.
+	 * Link the members' pieces in the order of their names. If a name occurs twice, the
+	 * last member wins, as in {@code jsonb}.
 	 * @return the last piece of the chain
 	 */
 	private static Piece chainByName(Piece before, List<Member> members) {
@@ -106,7 +107,8 @@ final class CanonicalText {
 	}
 
 	/**
-	 * Write an integer as {@link #spell} does, without parsing it.
+	 * Write an integer in the same form as {@link #canonicalNumber}, but without parsing
+	 * it.
 	 */
 	private void writeInteger(CharBuffer digits) {
 		int end = digits.limit();
@@ -124,7 +126,8 @@ final class CanonicalText {
 	}
 
 	/**
-	 * Spell a number by its value: its digits without trailing zeros, and an exponent.
+	 * Format a number so that equal values get equal text: the digits without trailing
+	 * zeros, then an exponent.
 	 */
 	private static String canonicalNumber(BigDecimal number) {
 		BigDecimal shortest = number.stripTrailingZeros();

@@ -6,8 +6,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A text that is written once and cut into pieces, which can then be chained in another
- * order. No character moves before the end, so deep nesting costs nothing extra.
+ * A text buffer that can be cut into pieces, which can then be linked in another order.
+ * Characters are copied only in the final {@link #join}, so reordering deeply nested JSON
+ * costs nothing extra.
  */
 final class ChainedText {
 
@@ -54,7 +55,8 @@ final class ChainedText {
 	}
 
 	/**
-	 * End the current piece. The caller must chain the next one.
+	 * End the current piece and start a new one. The caller must link the new piece into
+	 * the chain.
 	 * @return the next piece
 	 */
 	Piece cut() {
@@ -68,7 +70,7 @@ final class ChainedText {
 	}
 
 	/**
-	 * Return the text in the order of the chain.
+	 * Concatenate the pieces in the order in which they are linked.
 	 */
 	String join() {
 		this.current.end = this.length;
@@ -82,7 +84,7 @@ final class ChainedText {
 	}
 
 	/**
-	 * A range of the text.
+	 * A range of characters in the buffer, with a link to the range that follows it.
 	 */
 	static final class Piece {
 

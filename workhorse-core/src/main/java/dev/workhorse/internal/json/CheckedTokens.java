@@ -13,8 +13,9 @@ import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
 
 /**
- * The tokens of one JSON text. What {@code jsonb} cannot carry is refused as soon as it
- * is read, with its place. Texts and numbers are only looked into where that can matter.
+ * Reads the tokens of one JSON text, and refuses any token that {@code jsonb} cannot
+ * store, naming its position. Strings and numbers are inspected only if they could be
+ * invalid.
  */
 final class CheckedTokens implements AutoCloseable {
 
@@ -28,10 +29,16 @@ final class CheckedTokens implements AutoCloseable {
 			.build())
 		.build();
 
-	/** Most digits in plain notation; JSON readers refuse more by default. */
+	/**
+	 * The max digits of a number in plain notation. JSON parsers refuse longer numbers by
+	 * default.
+	 */
 	private static final int MAX_DIGITS = 1_000;
 
-	/** That many digits with a sign, a point and an exponent. */
+	/**
+	 * The max length of a number's text: {@link #MAX_DIGITS} plus room for a sign, a
+	 * point and an exponent.
+	 */
 	private static final int LONGEST_NUMBER = MAX_DIGITS + 20;
 
 	private final String field;
@@ -40,13 +47,17 @@ final class CheckedTokens implements AutoCloseable {
 
 	private final boolean unpairedSurrogate;
 
-	/** Whether a text may hold NUL or half a surrogate pair, written or escaped. */
+	/**
+	 * Whether strings must be inspected, because the JSON may contain NUL or an unpaired
+	 * surrogate, literally or as an escape.
+	 */
 	private final boolean mayHaveInvalidCharacters;
 
 	private final int maxBytes;
 
 	/**
-	 * The length of the text as {@code jsonb} gives it back, numbers in plain notation.
+	 * The size of the JSON as {@code jsonb} returns it, with numbers expanded to plain
+	 * notation.
 	 */
 	private long bytes;
 
@@ -62,7 +73,7 @@ final class CheckedTokens implements AutoCloseable {
 	}
 
 	/**
-	 * Read the next token, which there must be.
+	 * Read and check the next token. Throws if the text has ended.
 	 */
 	JsonToken next() throws IOException {
 		JsonToken token = this.parser.nextToken();
@@ -79,7 +90,7 @@ final class CheckedTokens implements AutoCloseable {
 	}
 
 	/**
-	 * Make sure that the value is not too large, and that nothing follows it.
+	 * Check that the JSON is within its size limit, and that no text follows the value.
 	 */
 	void end() throws IOException {
 		checkSize();
@@ -92,7 +103,8 @@ final class CheckedTokens implements AutoCloseable {
 	}
 
 	/**
-	 * The name or text that was read last, or the number as it is spelled.
+	 * Return the text of the current token: a member name, a string, or a number as it is
+	 * written.
 	 */
 	String text() throws IOException {
 		return this.parser.getText();
@@ -134,7 +146,7 @@ final class CheckedTokens implements AutoCloseable {
 			return Math.max(1L, (long) number.precision() - number.scale()) + Math.max(0, number.scale());
 		}
 		catch (NumberFormatException ex) {
-			// the exponent is far beyond any bound
+			// The exponent is too large for BigDecimal, so the number exceeds any limit.
 			return Long.MAX_VALUE;
 		}
 	}

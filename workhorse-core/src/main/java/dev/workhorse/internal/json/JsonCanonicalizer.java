@@ -8,14 +8,16 @@ import com.fasterxml.jackson.core.JsonToken;
 import dev.workhorse.InvalidRequestException;
 
 /**
- * Refuses JSON that {@code jsonb} cannot carry, naming the place, and brings it into the
- * canonical form {@code v1}. Member order and white space do not count, array order does,
- * numbers count by value. The form is fixed for ever: fingerprints in the database depend
- * on it, and on nothing of how Jackson is configured elsewhere.
+ * Refuses JSON that {@code jsonb} cannot store, naming the position, and converts JSON to
+ * the canonical form {@code v1}. That form ignores member order and white space, keeps
+ * array order, and writes equal numbers alike. It must never change, because stored
+ * fingerprints depend on it. The application's Jackson configuration does not affect it.
  */
 public final class JsonCanonicalizer {
 
-	/** Deepest nesting of objects and arrays. */
+	/**
+	 * The max nesting depth of objects and arrays.
+	 */
 	public static final int MAX_DEPTH = 1_000;
 
 	private final String field;
@@ -24,9 +26,9 @@ public final class JsonCanonicalizer {
 
 	/**
 	 * Create a canonicalizer.
-	 * @param field what the JSON is, for messages: {@code payload} or {@code result}
-	 * @param maxBytes the most UTF-8 bytes of JSON text, numbers counted in plain
-	 * notation as PostgreSQL gives them back
+	 * @param field the name of the JSON in messages: {@code payload} or {@code result}
+	 * @param maxBytes the max UTF-8 bytes of JSON text, with numbers counted in the plain
+	 * notation that PostgreSQL returns
 	 */
 	public JsonCanonicalizer(String field, int maxBytes) {
 		this.field = field;
@@ -34,9 +36,10 @@ public final class JsonCanonicalizer {
 	}
 
 	/**
-	 * Check a text. Costs a fraction of {@link #canonical}.
+	 * Validate JSON text. This is much cheaper than {@link #canonical}.
 	 * @param json the text
-	 * @throws InvalidRequestException if PostgreSQL cannot carry it, or it is too large
+	 * @throws InvalidRequestException if PostgreSQL cannot store the JSON, or it is too
+	 * large
 	 */
 	public void check(String json) {
 		try (CheckedTokens tokens = new CheckedTokens(this.field, json, this.maxBytes)) {
@@ -49,10 +52,11 @@ public final class JsonCanonicalizer {
 	}
 
 	/**
-	 * Check a text and bring it into its canonical form.
+	 * Validate JSON text and convert it to its canonical form.
 	 * @param json the text
 	 * @return the canonical form
-	 * @throws InvalidRequestException if PostgreSQL cannot carry it, or it is too large
+	 * @throws InvalidRequestException if PostgreSQL cannot store the JSON, or it is too
+	 * large
 	 */
 	public String canonical(String json) {
 		try (CheckedTokens tokens = new CheckedTokens(this.field, json, this.maxBytes)) {

@@ -14,7 +14,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 
 /**
- * The places in which two JSON texts differ, as JSON pointers without any value.
+ * Finds where two JSON texts differ. The result consists of JSON pointers, and contains
+ * no values.
  */
 public final class JsonDifference {
 
@@ -23,8 +24,8 @@ public final class JsonDifference {
 		.build();
 
 	/**
-	 * Characters of a pointer. What lies deeper is given by the place around it, since
-	 * names may be as long as the payload.
+	 * The max characters of a pointer. A longer pointer is cut back to an enclosing
+	 * object, because member names can be as long as the payload.
 	 */
 	private static final int LONGEST_POINTER = 1_000;
 
@@ -32,7 +33,9 @@ public final class JsonDifference {
 
 	private final Set<String> pointers = new LinkedHashSet<>();
 
-	/** The names of the members, and indexes, that lead to the place in question. */
+	/**
+	 * The member names and array indexes that lead to the values being compared.
+	 */
 	private final Deque<String> path = new ArrayDeque<>();
 
 	private JsonDifference(int maxPointers) {
@@ -40,10 +43,10 @@ public final class JsonDifference {
 	}
 
 	/**
-	 * Compare two texts.
+	 * Compare two JSON texts.
 	 * @param left a JSON text
-	 * @param right another one, which may have marked sets
-	 * @param most how many places to report at the most
+	 * @param right another JSON text, in which a marker may identify arrays as sets
+	 * @param maxPointers the max number of differences to report
 	 * @return the pointers in the order of the member names; the empty pointer stands for
 	 * the whole text
 	 */
@@ -73,7 +76,7 @@ public final class JsonDifference {
 			names.forEach((name) -> compare(name, left.path(name), right.path(name)));
 		}
 		else if (JsonEquivalence.hasSetMarker(right)) {
-			// the elements of a set have no places
+			// The elements of a set have no meaningful index, so report the whole set.
 			if (!JsonEquivalence.matches(right, left)) {
 				this.pointers.add(pointer());
 			}

@@ -9,7 +9,7 @@ import dev.workhorse.operations.QueueLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored form of {@link QueueLimits}.
+ * Converts {@link QueueLimits} to and from their stored JSON.
  */
 public final class LimitsJson {
 

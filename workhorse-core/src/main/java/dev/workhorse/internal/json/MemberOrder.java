@@ -12,8 +12,9 @@ import org.springframework.core.ResolvableType;
 import org.springframework.util.ConcurrentReferenceHashMap;
 
 /**
- * Decides whether a handler can see the order of JSON members in a value. It can in a
- * map, a set or a tree, but not in a class with fixed properties.
+ * Decides whether a handler could observe the order of JSON members in a value of a given
+ * type. The order is visible in a map, a set or a JSON tree, but not in a class with
+ * fixed properties.
  */
 public final class MemberOrder {
 

@@ -9,8 +9,8 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a schema hashes the text of a key. Stored keys are found by these hashes, so they
- * must never change.
+ * The function that hashes keys in a schema. Stored keys are looked up by these hashes,
+ * so a scheme must never change.
  */
 @FunctionalInterface
 interface HashScheme {
@@ -18,7 +18,7 @@ interface HashScheme {
 	byte[] hash(byte[] text);
 
 	/**
-	 * HMAC-SHA-256 with a secret.
+	 * Return a scheme that computes HMAC-SHA-256 with the given secret.
 	 */
 	static HashScheme hmac(byte[] secret) {
 		Mac prepared = mac(secret);
@@ -44,15 +44,17 @@ interface HashScheme {
 	}
 
 	/**
-	 * The scheme of a schema that began as version 1 or later.
+	 * Return the scheme for a schema that was created as version 1 or later. It uses the
+	 * application's pepper if there is one, and otherwise the generated secret.
 	 */
 	static HashScheme direct(byte[] generated, byte @Nullable [] pepper) {
 		return hmac((pepper != null) ? pepper : generated);
 	}
 
 	/**
-	 * The scheme of a schema that began as version 0. Its upgrade had only the hashes of
-	 * the keys, and hashed those again with the generated secret.
+	 * Return the scheme for a schema that was created as version 0. The upgrade from that
+	 * version had only the hashes of the keys, so it hashed those again with the
+	 * generated secret.
 	 */
 	static HashScheme wrapped(byte[] generated, byte @Nullable [] pepper) {
 		HashScheme inner = (pepper != null) ? hmac(pepper) : HashScheme::sha256;

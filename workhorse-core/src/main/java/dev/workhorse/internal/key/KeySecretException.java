@@ -3,7 +3,8 @@ package dev.workhorse.internal.key;
 import dev.workhorse.WorkhorseException;
 
 /**
- * This node cannot hash keys as the other nodes do, so it would not recognise theirs.
+ * Thrown if this node does not have the secret that the stored keys were hashed with, so
+ * that it would not recognize repeated requests.
  */
 public final class KeySecretException extends WorkhorseException {
 

@@ -7,22 +7,31 @@ import dev.workhorse.Labeled;
  */
 public enum KeySpace implements Labeled {
 
-	/** Keys of {@code Queue}. */
+	/**
+	 * The idempotency, debounce and throttle keys of {@code Queue}.
+	 */
 	ENQUEUE,
 
 	/** Dedupe keys of events, with the event's name as the scope. */
 	EVENT,
 
-	/** Dedupe keys, each of a task and queue. */
+	/**
+	 * The dedupe keys of {@code Conductor}, each of which belongs to a task and a queue.
+	 */
 	DEDUPE,
 
-	/** Slots of a task and queue, or of one of its dedupe keys. */
+	/**
+	 * The time slots of {@code Conductor}, each of which belongs to a task, a queue and
+	 * optionally a dedupe key.
+	 */
 	SLOT,
 
 	/** Resources that clients address with an idempotency key. */
 	RESOURCE,
 
-	/** Requests to run a dead letter again. */
+	/**
+	 * The request ids of retries and redrives of dead letters.
+	 */
 	REDRIVE,
 
 	/** The keys of signals. */

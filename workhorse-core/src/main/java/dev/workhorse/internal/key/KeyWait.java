@@ -11,45 +11,52 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 
 /**
- * Bounds the wait for another transaction to decide about a key. In the caller's
- * transaction the statement then runs behind a savepoint, so that giving up leaves that
- * transaction usable; since this costs round trips, it is bounded there only on request,
- * or if the wait would never end.
+ * Limits how long a request waits for a key that another transaction has locked. In the
+ * caller's transaction, a limit needs a savepoint, so that a timeout leaves the
+ * transaction usable. That costs round trips, so the wait is limited there only if a
+ * limit is configured, or if the thread could be waiting for itself.
  */
 public final class KeyWait {
 
-	/** The longest wait in a transaction of our own unless configured otherwise. */
+	/**
+	 * The default limit for a request that runs outside the caller's transaction.
+	 */
 	private static final Duration DEFAULT_LIMIT = Duration.ofSeconds(30);
 
-	/** Long enough to take a free lock. */
+	/**
+	 * The limit if a suspended transaction of this thread has probably locked the key. It
+	 * is just long enough to take a lock that turns out to be free.
+	 */
 	private static final Duration SHORTEST_WAIT = Duration.ofMillis(100);
 
 	private final @Nullable Duration limit;
 
 	/**
-	 * Create the bound.
-	 * @param limit the longest wait, {@code null} for 30 seconds in a transaction of our
-	 * own and no limit in the caller's
+	 * Create a limit for waits.
+	 * @param limit the longest wait; {@code null} for no limit in the caller's
+	 * transaction, and 30 seconds outside it
 	 */
 	public KeyWait(@Nullable Duration limit) {
 		this.limit = limit;
 	}
 
 	/**
-	 * Return a bound with the given limit, unless one is configured.
+	 * Return an instance with the given limit, or this instance if a limit is already
+	 * configured.
 	 */
 	public KeyWait withDefault(Duration limit) {
 		return (this.limit != null) ? this : new KeyWait(limit);
 	}
 
 	/**
-	 * Run a statement that may wait for keys.
+	 * Run a statement that may wait for locked keys, and throw
+	 * {@link EnqueueKeyBusyException} if it waits too long.
 	 * @param <T> the type of the answer
 	 * @param session the connection
 	 * @param keys the keys
-	 * @param shown supplies the previews of the keys for the message
-	 * @param statement what to run; in a transaction of our own it bounds its waits by
-	 * {@link Session#maxWait()}
+	 * @param keyDescription supplies the description of the keys for the message
+	 * @param statement runs the statement; outside the caller's transaction, its SQL must
+	 * apply {@link Session#maxWait()}
 	 * @return the answer
 	 */
 	public <T> T bounded(Session session, Collection<KeyDigest> keys, Supplier<String> keyDescription,
@@ -81,7 +88,8 @@ public final class KeyWait {
 	}
 
 	/**
-	 * The limit that applies instead if the thread may be waiting for itself.
+	 * Return a shorter limit if this thread may be waiting for its own suspended
+	 * transaction, otherwise {@code null}.
 	 */
 	private static @Nullable Duration selfDeadlockLimit(Session session, Collection<KeyDigest> keys,
 			@Nullable Duration limit) {

@@ -3,22 +3,24 @@ package dev.workhorse.internal.key;
 import org.springframework.dao.CannotAcquireLockException;
 
 /**
- * How often a key is asked for again, each time in a new statement, because another
- * transaction has changed who holds it.
+ * Limits how often a call repeats its statements because other transactions keep changing
+ * the same key or job.
  */
 public final class RetryRounds {
 
-	/** A key that changes hands this often within one call is not decided. */
+	/**
+	 * The max number of rounds in one call.
+	 */
 	public static final int MAX = 100;
 
 	private RetryRounds() {
 	}
 
 	/**
-	 * Give up.
-	 * @param keys the keys as people may see them
-	 * @param call what was called: {@code request}, {@code invoke} or {@code call}
-	 * @return what is thrown
+	 * Create the exception for a call that has used up its rounds.
+	 * @param keys a description of the keys that is safe to show
+	 * @param call the word for the call in the message, such as {@code request}
+	 * @return the exception to throw
 	 */
 	public static CannotAcquireLockException exhausted(String keys, String call) {
 		return new CannotAcquireLockException(

@@ -10,20 +10,21 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
  * Lets a statement check that the schema still has the secret that a key was hashed with.
- * After a restore it may not, and a repeat would look new. Such a statement then stores
- * nothing, and {@link #verify} refuses the request.
+ * After a restore the secret may differ, and a repeated request would look new. The
+ * statement then stores nothing, and {@link #verify} refuses the request.
  */
 public final class SecretCheck {
 
 	/**
-	 * For requests without a key, and for a secret that is not bound to the schema yet.
+	 * Checks nothing. Used for requests without a key, and while the schema has no check
+	 * value yet.
 	 */
 	public static final SecretCheck NONE = new SecretCheck(null, (jdbc) -> {
 	});
 
 	/**
-	 * Earlier rounds are repeated because of ordinary races, which should cost no
-	 * statement.
+	 * The first round in which the secret is verified. Ordinary races cause the earlier
+	 * rounds, and should not cost an extra query.
 	 */
 	private static final int FIRST_VERIFIED_ROUND = 2;
 
@@ -41,8 +42,9 @@ public final class SecretCheck {
 	}
 
 	/**
-	 * Find out whether a replaced secret is why a request stays undecided.
-	 * @throws KeySecretException if it is
+	 * Check whether a request is still undecided because the schema's secret was
+	 * replaced. Does nothing in the first rounds.
+	 * @throws KeySecretException if the secret was replaced
 	 */
 	public void verify(SchemaJdbc jdbc, int round) {
 		if (round >= FIRST_VERIFIED_ROUND) {

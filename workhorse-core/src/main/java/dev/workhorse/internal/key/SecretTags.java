@@ -9,8 +9,8 @@ import dev.workhorse.internal.transaction.CallerTransaction;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Tells which secret a stored key was hashed with. Each key is stored with a tag, the
- * start of its secret's check value.
+ * Identifies the secret that a stored key was hashed with. Each key is stored with a tag,
+ * which is the first bytes of the secret's check value.
  */
 final class SecretTags {
 
@@ -26,8 +26,8 @@ final class SecretTags {
 	}
 
 	/**
-	 * Refuse a schema with keys of another installation, whose repeats would be accepted
-	 * as new.
+	 * Refuse a schema that has keys hashed with an unknown secret. Repeats of those
+	 * requests would be accepted as new.
 	 * @param tag the tag of this node's secret
 	 */
 	static void requireKnown(CallerTransaction transaction, byte[] tag) {

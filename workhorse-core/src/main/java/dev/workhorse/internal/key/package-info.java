@@ -1,5 +1,6 @@
 /**
- * Hashing of keys, so that the raw key is never stored.
+ * Hashes keys with a secret, so that raw keys are never stored, and limits waits for
+ * locked keys.
  */
 @NullMarked
 package dev.workhorse.internal.key;

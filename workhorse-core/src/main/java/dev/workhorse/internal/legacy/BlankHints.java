@@ -3,15 +3,18 @@ package dev.workhorse.internal.legacy;
 import java.util.Map;
 
 /**
- * Translates hints for nodes of schema versions 1 and 2. They neither send nor read a
- * hint's kind. For them, the text after the sender is a queue name, or white space that
- * stands for a kind.
+ * Translates wake-up notifications for nodes of schema versions 1 and 2. Those nodes
+ * neither send nor read a notification's kind. They expect the text after the sender to
+ * be a queue name, or white space that encodes the kind.
  * <p>
  * Remove this class when the support for nodes of schema version 2 ends.
  */
 public final class BlankHints {
 
-	/** The text of an echo, which those nodes ignore. */
+	/**
+	 * A text that nodes of schema versions 1 and 2 ignore. Used for echoes and for kinds
+	 * that they do not know.
+	 */
 	private static final String IGNORED = " ";
 
 	private static final Map<String, String> TEXTS = Map.of("events", "", "echo", IGNORED, "recall", "  ", "signal",

@@ -22,15 +22,18 @@ import org.springframework.jdbc.datasource.ConnectionProxy;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Finds out whether a transaction was aborted by its only statement, as when a handler
- * inserts first and catches the duplicate. Its rollback then loses nothing. PostgreSQL
- * cannot tell afterwards what an aborted transaction has written, so this watches the
- * connection until a statement has succeeded. It takes no round trip, and knows nothing
- * where it cannot watch.
+ * Detects whether a transaction was aborted by its only statement, as when a handler
+ * begins with an insert and catches the duplicate key error. Rolling back then loses
+ * nothing. PostgreSQL cannot report what an aborted transaction has written, so this
+ * class proxies the connection until a statement has succeeded. It needs no round trip.
+ * If the connection cannot be proxied, {@link #failedAloneOn} returns {@code false}.
  */
 public final class FirstStatement implements ConnectionHandle {
 
-	/** Spring has no other way to follow the use of a transaction's connection. */
+	/**
+	 * The private field through which the proxy is installed. Spring has no API for
+	 * observing the use of a transaction's connection.
+	 */
 	private static final @Nullable Field HANDLE = ReflectionUtils.findField(ConnectionHolder.class, "connectionHandle");
 
 	private static final Pattern SEPARATOR = Pattern.compile(";\\s*\\S");
@@ -47,7 +50,8 @@ public final class FirstStatement implements ConnectionHandle {
 
 	public FirstStatement(ConnectionHolder holder) {
 		this.holder = holder;
-		// whoever is using the connection would get past the watch
+		// Do not watch a connection that is in use, because its current user would bypass
+		// the proxy.
 		this.original = (!holder.isOpen()) ? holder.getConnectionHandle() : null;
 		replaceHandle(this);
 	}
@@ -60,7 +64,8 @@ public final class FirstStatement implements ConnectionHandle {
 
 	private void replaceHandle(@Nullable ConnectionHandle handle) {
 		if (HANDLE != null && this.original != null) {
-			// drops the connection that the holder has cached, unless it is in use
+			// Requesting and releasing makes the holder drop its cached connection,
+			// unless that connection is in use.
 			this.holder.requested();
 			this.holder.released();
 			ReflectionUtils.makeAccessible(HANDLE);
@@ -75,7 +80,7 @@ public final class FirstStatement implements ConnectionHandle {
 	@Override
 	public Connection getConnection() {
 		Connection connection = requireOriginal().getConnection();
-		// the application may cast a connection that no pool has wrapped
+		// Never proxy the driver's own connection, because the application may cast it.
 		if (this.state == State.NOT_ALONE || connection instanceof BaseConnection) {
 			return connection;
 		}
@@ -114,8 +119,8 @@ public final class FirstStatement implements ConnectionHandle {
 				return call(statement, method, arguments);
 			}
 			detectSeveralStatements(arguments);
-			// JPA and COPY get past the watch, but the driver has then begun the
-			// transaction
+			// JPA and COPY bypass the proxy. The driver's state shows whether they have
+			// already begun the transaction.
 			boolean alone = this.state == State.NONE_YET && !method.getName().endsWith("Batch")
 					&& DriverState.is(connection, TransactionState.IDLE);
 			this.state = State.NOT_ALONE;
@@ -129,7 +134,8 @@ public final class FirstStatement implements ConnectionHandle {
 		});
 	}
 
-	// One text can hold several statements.
+	// One SQL string can contain several statements, and one that fails may not be the
+	// first.
 	private void detectSeveralStatements(Object @Nullable [] arguments) {
 		if (arguments != null && arguments[0] instanceof String sql && SEPARATOR.matcher(sql).find()) {
 			this.state = State.NOT_ALONE;

@@ -46,7 +46,10 @@ public final class Jackson2Compatibility extends BeanDeserializerModifier {
 
 	private final ValueSpellings values;
 
-	/** If the application writes months as numbers, they count from zero. */
+	/**
+	 * Whether the application's mapper writes months as names. If it writes numbers, they
+	 * are zero-based and must not be corrected.
+	 */
 	private final boolean monthsAreNames;
 
 	public Jackson2Compatibility(ObjectMapper mapper, ValueSpellings values) {
@@ -136,7 +139,8 @@ public final class Jackson2Compatibility extends BeanDeserializerModifier {
 	}
 
 	/**
-	 * Jackson 3 writes March as 3, which Jackson 2 would read as April.
+	 * Reads month numbers as one-based. Jackson 3 writes March as 3, which Jackson 2
+	 * would read as April.
 	 */
 	private final class MonthReader extends DelegatingDeserializer {
 

@@ -27,8 +27,8 @@ import dev.workhorse.payload.internal.Jackson2Members;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects Jackson 2 to {@link Spellings}, and its unknown enum constants to
- * {@link ValueSpellings}.
+ * Adapts Jackson 2 so that it passes unknown property names to {@link Spellings}, and
+ * unknown enum constants to {@link ValueSpellings}.
  */
 public final class Jackson2Spellings extends DeserializationProblemHandler {
 
@@ -42,8 +42,8 @@ public final class Jackson2Spellings extends DeserializationProblemHandler {
 	}
 
 	/**
-	 * Return a module that shows this handler the unknown properties of classes that are
-	 * annotated to ignore them.
+	 * Return a module that reports unknown properties to this handler even for classes
+	 * that are annotated to ignore them.
 	 */
 	public static Module unknownProperties() {
 		return new SimpleModule("workhorse-unknown-properties").setDeserializerModifier(new BeanDeserializerModifier() {
@@ -51,7 +51,8 @@ public final class Jackson2Spellings extends DeserializationProblemHandler {
 			@Override
 			public BeanDeserializerBuilder updateBuilder(DeserializationConfig config, BeanDescription bean,
 					BeanDeserializerBuilder builder) {
-				// a handler of the application could reject them
+				// Keep ignoring unknown properties if the mapper's settings or another
+				// problem handler could reject them.
 				if (!config.isEnabled(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
 						&& config.getProblemHandlers().next() == null) {
 					builder.setIgnoreUnknownProperties(false);
@@ -63,7 +64,8 @@ public final class Jackson2Spellings extends DeserializationProblemHandler {
 	}
 
 	/**
-	 * Return the module for the mapper of the second reading.
+	 * Return a module that renames stored properties with {@link Spellings#respell}, for
+	 * the mapper that reads the JSON a second time.
 	 */
 	public Module respeller() {
 		return new SimpleModule("workhorse-respeller").setDeserializerModifier(new BeanDeserializerModifier() {
@@ -129,7 +131,8 @@ public final class Jackson2Spellings extends DeserializationProblemHandler {
 			return new Reader(plain, this.names);
 		}
 
-		// An unwrapped object is also given the properties of its owner.
+		// Do not rename for @JsonUnwrapped, because an unwrapped object also receives the
+		// properties of the enclosing object.
 		@Override
 		@SuppressWarnings("unchecked")
 		public JsonDeserializer<Object> unwrappingDeserializer(NameTransformer names) {
@@ -138,7 +141,7 @@ public final class Jackson2Spellings extends DeserializationProblemHandler {
 
 		@Override
 		public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
-			// after a type id, the parser is already within the object
+			// After a polymorphic type id, the parser is already inside the object.
 			boolean within = parser.hasToken(JsonToken.FIELD_NAME);
 			if (!within && !parser.hasToken(JsonToken.START_OBJECT)) {
 				return super.deserialize(parser, context);

@@ -12,8 +12,9 @@ import java.util.stream.Stream;
  * The property names of a class.
  *
  * @param type the class
- * @param all the names that it reads or deliberately ignores
- * @param readByFold the names that it reads, by their form without case and separators
+ * @param all the names that the class reads or deliberately ignores
+ * @param readByNormalizedName the names that the class reads, by their lower-case form
+ * without separators
  */
 public record KnownNames(Class<?> type, Set<String> all, Map<String, List<String>> readByNormalizedName) {
 

@@ -11,9 +11,9 @@ import dev.workhorse.internal.json.JsonEquivalence;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares a payload with one that an earlier release stored. Those releases gave
- * handlers their times in UTC, so a handler that passes one on now repeats its request
- * with another offset.
+ * Compares a payload with one that an earlier release stored, ignoring the offsets of
+ * times. Earlier releases converted times to UTC before they reached a handler. A handler
+ * that copies such a time into a request now sends the same request with another offset.
  */
 public final class OffsetTimes {
 
@@ -24,7 +24,8 @@ public final class OffsetTimes {
 	}
 
 	/**
-	 * Whether stored JSON is the given payload with some of its times in UTC.
+	 * Whether stored JSON equals the given payload, except that some of its times were
+	 * converted to UTC.
 	 */
 	public static boolean matchInUtc(JsonEquivalence equivalence, @Nullable Object payload, String written,
 			String stored) {
@@ -32,8 +33,8 @@ public final class OffsetTimes {
 	}
 
 	/**
-	 * Whether the stored JSON has a time in UTC, and its other times are all in the
-	 * request.
+	 * Whether the stored JSON has at least one time in UTC, and each of its times with
+	 * another offset also appears in the request.
 	 */
 	private static boolean mayHaveLostOffsets(String stored, String request) {
 		return !find(stored, true).isEmpty() && find(request, false).containsAll(find(stored, false));
@@ -53,7 +54,8 @@ public final class OffsetTimes {
 				return "\"" + ZonedDateTime.parse(time.group(1)).toInstant() + "\"";
 			}
 			catch (DateTimeParseException ex) {
-				// the text only looks like a time
+				// The text matches the pattern but is not a valid time, so leave it
+				// unchanged.
 				return time.group();
 			}
 		});

@@ -20,9 +20,10 @@ import dev.workhorse.observation.WorkhorseInterceptor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The times with an offset that the handler on this thread has received. Earlier releases
- * delivered them in UTC, and so stored other keys for the requests that contain them.
- * Times are collected only in a schema that an earlier release has used.
+ * Remembers the times with a UTC offset that the handler on this thread has received.
+ * Earlier releases converted these times to UTC, so a key that the handler builds from
+ * one was stored in another form. Times are collected only in a schema that an earlier
+ * release has used.
  */
 public final class ReceivedTimes implements WorkhorseInterceptor {
 
@@ -81,8 +82,8 @@ public final class ReceivedTimes implements WorkhorseInterceptor {
 	}
 
 	/**
-	 * Look for the sign and colon of {@code +01:00}, which is far cheaper than the
-	 * pattern.
+	 * Look for the sign and colon of an offset such as {@code +01:00}. This pre-check is
+	 * far cheaper than the regular expression.
 	 */
 	private static boolean mayHaveOffset(String json) {
 		for (int colon = json.indexOf(':', 3); colon >= 0; colon = json.indexOf(':', colon + 1)) {
@@ -95,7 +96,8 @@ public final class ReceivedTimes implements WorkhorseInterceptor {
 	}
 
 	/**
-	 * Return a key with the received times in it converted to UTC.
+	 * Return the key as an earlier release would have built it, with the times that the
+	 * handler received converted to UTC.
 	 */
 	static EnqueueKey inUtc(EnqueueKey key) {
 		Set<OffsetDateTime> received = OF_THREAD.get();
@@ -107,7 +109,7 @@ public final class ReceivedTimes implements WorkhorseInterceptor {
 			if (time == null || !received.contains(time)) {
 				return match.group();
 			}
-			// keep the seconds as the handler formatted them
+			// Keep the seconds and their fraction exactly as the handler formatted them.
 			return time.withOffsetSameInstant(ZoneOffset.UTC).toLocalDateTime().truncatedTo(ChronoUnit.MINUTES)
 					+ match.group(2) + "Z";
 		});
@@ -119,7 +121,7 @@ public final class ReceivedTimes implements WorkhorseInterceptor {
 			return OffsetDateTime.parse(match.group());
 		}
 		catch (DateTimeParseException ex) {
-			// the text only looks like a time
+			// The text matches the pattern but is not a valid time.
 			return null;
 		}
 	}

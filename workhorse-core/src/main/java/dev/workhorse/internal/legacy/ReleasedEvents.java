@@ -12,8 +12,8 @@ import dev.workhorse.internal.transaction.CallerTransaction;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Finds the keys that earlier releases stored for events. In a schema that no earlier
- * release has used, it runs no statement.
+ * Finds event dedupe keys in the form in which earlier releases stored them. In a schema
+ * that no earlier release has used, this class runs no SQL.
  */
 public final class ReleasedEvents {
 
@@ -33,8 +33,8 @@ public final class ReleasedEvents {
 	}
 
 	/**
-	 * Return the older form of a key if an earlier release stored that form and the
-	 * current one is free, otherwise the key itself.
+	 * Return the key with its times in UTC if an earlier release stored that form and the
+	 * given form is free. Otherwise return the given key.
 	 */
 	public EnqueueKey storedForm(EnqueueKey key) {
 		EnqueueKey utc = ReceivedTimes.inUtc(key);
@@ -42,7 +42,7 @@ public final class ReleasedEvents {
 	}
 
 	/**
-	 * Return whether an event of an earlier release holds the key.
+	 * Return whether an event that an earlier release stored owns the key.
 	 */
 	public boolean isStored(EnqueueKey key) {
 		return this.hasher.mayHaveOlderKeys() && keyOwners(key).contains(true);

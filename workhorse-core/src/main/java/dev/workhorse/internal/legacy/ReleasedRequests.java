@@ -24,8 +24,9 @@ import org.springframework.dao.support.DataAccessUtils;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Gives a request the key and the payload that earlier releases stored for it, where that
- * result was right. In a schema that no earlier release has used, it does nothing.
+ * Keeps requests compatible with the keys and payloads that earlier releases stored, so
+ * that repeats are still recognized after an upgrade. In a schema that no earlier release
+ * has used, this class does nothing.
  */
 public final class ReleasedRequests {
 
@@ -76,8 +77,8 @@ public final class ReleasedRequests {
 	}
 
 	/**
-	 * Return the older form of a key if an earlier release stored that form for this
-	 * request and the current one is free.
+	 * Return the form in which an earlier release stored the key of this request. Return
+	 * {@code null} if there is none, or if the key's current form is taken.
 	 * @param payload the payload if the key was read from it, otherwise {@code null}
 	 */
 	public @Nullable EnqueueKey olderForm(EnqueueKey key, @Nullable Object payload, String json,
@@ -95,7 +96,8 @@ public final class ReleasedRequests {
 			Function<EnqueueKey, KeyDigest> digest) {
 		EnqueueKey shared = (payload != null) ? PayloadType.of(payload.getClass()).earlierKey(key, payload) : null;
 		String storedPayload = (shared != null) ? olderPayload(digest.apply(shared)) : null;
-		// all proxies of a class could share this key, so the payload decides
+		// Earlier releases could give all proxies of a class the same key, so use that
+		// key only if the payloads match too.
 		boolean same = storedPayload != null && (JsonDifference.between(storedPayload, json, 1).isEmpty()
 				|| this.equivalence.matches(payload, json, storedPayload)
 				|| matchesInUtc(payload, json, storedPayload));
@@ -103,8 +105,8 @@ public final class ReleasedRequests {
 	}
 
 	/**
-	 * Return whether an earlier release would have written the payload as it is stored,
-	 * with its times in UTC.
+	 * Return whether the stored JSON is this payload as an earlier release would have
+	 * written it, with its times in UTC.
 	 */
 	public boolean matchesInUtc(@Nullable Object payload, String json, String stored) {
 		return this.hasher.mayHaveOlderKeys() && OffsetTimes.matchInUtc(this.equivalence, payload, json, stored);

@@ -18,16 +18,19 @@ import dev.workhorse.payload.internal.CodecLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives a property that is absent from an object the value of an unknown one whose name
- * differs only in case and separators. Jackson reports an unknown property only after it
- * has created the object, so JSON with a suspicious one is read again, by a mapper that
- * calls {@link #respell}.
+ * Reads a stored property into a class's property whose name differs only in case and
+ * separators, such as {@code user_id} into {@code userId}. Jackson reports an unknown
+ * property only after it has created the object. Affected JSON is therefore read a second
+ * time, by a mapper that calls {@link #respell}.
  */
 public final class Spellings {
 
 	private static final Pattern PREFIX = Pattern.compile("[_.-]");
 
-	/** Stored JSON can have any number of names. */
+	/**
+	 * The max number of unknown names that are remembered per class, because stored JSON
+	 * can have any number of names.
+	 */
 	private static final int MAX_NAMES = 100;
 
 	private static final int MAX_LISTED = 10;
@@ -42,14 +45,16 @@ public final class Spellings {
 	private final ThreadLocal<@Nullable Reading> current = new ThreadLocal<>();
 
 	/**
-	 * Read JSON as it is stored, unless a property of it has another spelling.
+	 * Read JSON normally, and read it again with renamed properties if it has unknown
+	 * properties or cannot be read.
 	 */
 	public @Nullable Object read(Supplier<@Nullable Object> asStored, Supplier<@Nullable Object> respelled) {
 		Reading reading = read(Mode.AS_STORED, asStored);
 		if (reading.needsSecondReading || reading.failure != null) {
 			Reading second = read(Mode.RESPELLING, respelled);
 			reading = second.ifRenamedElse(reading);
-			// a class that fails without them gets them in the next reading
+			// Warn about ignored prefixed properties only after a success. After a
+			// failure, the third reading below renames them instead.
 			if (reading.failure == null) {
 				second.prefixed.forEach(this::report);
 			}
@@ -88,7 +93,8 @@ public final class Spellings {
 
 	/**
 	 * Record a property that the mapper is about to ignore.
-	 * @return whether it has just turned out to resemble no property of the class
+	 * @return whether to report the property as unknown: it is seen for the first time in
+	 * a second reading, and resembles no property of the class
 	 */
 	public boolean recordUnknown(Class<?> type, String name, Supplier<@Nullable Collection<Object>> known) {
 		Reading reading = this.current.get();
@@ -124,8 +130,9 @@ public final class Spellings {
 	}
 
 	/**
-	 * Rename the members of a stored object. Warn if it gives its class nothing. That is
-	 * no error, since all properties of a class may be optional.
+	 * Rename the members of a stored JSON object to the names that the class expects.
+	 * Warn if no member matches the class. That is not an error, because all properties
+	 * of a class may be optional.
 	 */
 	public <T> void respell(KnownNames known, Map<String, T> members) {
 		Reading reading = Objects.requireNonNullElseGet(this.current.get(), () -> new Reading(Mode.RESPELLING));
@@ -157,7 +164,8 @@ public final class Spellings {
 		}
 	}
 
-	// Documents mark their metadata with a prefix, so a stored _id is not id.
+	// Document formats prefix their metadata, so a stored _id usually does not mean the
+	// property id.
 	private static boolean addsPrefix(String stored, String expected) {
 		return PREFIX.matcher(stored).lookingAt() && !PREFIX.matcher(expected).lookingAt();
 	}
@@ -193,7 +201,8 @@ public final class Spellings {
 	}
 
 	/**
-	 * A stored property that differs from an absent one only by its prefix.
+	 * A stored property that differs from a missing property of the class by a prefix,
+	 * such as {@code _id} and {@code id}.
 	 *
 	 * @param type the class
 	 * @param stored the stored name
@@ -206,9 +215,9 @@ public final class Spellings {
 	/**
 	 * The stored names that a class does not read.
 	 *
-	 * @param known its own names
-	 * @param met the unknown names that have caused a second reading
-	 * @param reported the names that were still unknown then
+	 * @param known the names that the class has
+	 * @param seen the unknown names that have caused a second reading
+	 * @param reported the names that were still unknown in the second reading
 	 */
 	private record UnknownNames(KnownNames known, Set<String> seen, Set<String> reported) {
 	}

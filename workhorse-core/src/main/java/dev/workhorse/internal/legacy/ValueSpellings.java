@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
- * Reads the enums and locales that the other Jackson spells differently. Each rule takes
- * the stored text and the value that the mapper has made of it.
+ * Reads enums and locales that Jackson 2 and Jackson 3 write differently. Each rule takes
+ * the stored text and the value that the mapper read from it, and returns the corrected
+ * value.
  */
 public final class ValueSpellings {
 
@@ -27,8 +28,8 @@ public final class ValueSpellings {
 	private final CodecLog log = new CodecLog();
 
 	/**
-	 * Return the rule for an enum whose unknown spellings the mapper may read as
-	 * {@code null}, as the default constant or as an index.
+	 * Return a rule that corrects an enum value if the mapper read an unknown text as
+	 * {@code null}, as the default constant or as an ordinal.
 	 */
 	public Rule constants(Class<?> type, @Nullable Object fallback) {
 		return (text, read) -> (read == null || read.equals(fallback) || isIndex(text, read))
@@ -42,7 +43,8 @@ public final class ValueSpellings {
 	}
 
 	/**
-	 * Find the only constant with this name or {@code toString()}.
+	 * Return the only constant whose name or {@code toString()} equals the text. If there
+	 * is not exactly one, return the value that was read.
 	 */
 	public @Nullable Object constant(Class<?> type, String text, @Nullable Object read) {
 		List<?> matches = Arrays.stream(type.getEnumConstants())
@@ -91,7 +93,7 @@ public final class ValueSpellings {
 	}
 
 	/**
-	 * Corrects a value that was read from text.
+	 * Corrects a value that a mapper has read from stored text.
 	 */
 	@FunctionalInterface
 	public interface Rule {

@@ -1,6 +1,7 @@
 /**
- * Code that exists only for earlier releases: for the keys that they stored, for their
- * nodes during a rolling upgrade, and for the guesses that their applications rely on.
+ * Code that exists only for compatibility with earlier releases: with the keys that they
+ * stored, with their nodes during a rolling upgrade, and with lenient behavior that their
+ * applications rely on.
  */
 @NullMarked
 package dev.workhorse.internal.legacy;

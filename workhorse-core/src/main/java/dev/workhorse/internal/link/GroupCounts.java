@@ -3,7 +3,8 @@ package dev.workhorse.internal.link;
 import dev.workhorse.workflow.GroupProgress;
 
 /**
- * The progress of a group. Applications return it as JSON, so keep the component names.
+ * The progress of a group. Applications serialize this record to JSON, so the component
+ * names must not change.
  *
  * @param total the sum of the other counts
  * @param pending the jobs that have not ended

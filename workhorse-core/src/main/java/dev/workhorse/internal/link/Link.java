@@ -5,13 +5,13 @@ import java.util.UUID;
 import dev.workhorse.workflow.LinkKind;
 
 /**
- * A link to store.
+ * A row of {@code job_link}, which makes a job wait for one prerequisite.
  *
- * @param waiterId the job that waits
- * @param place the number of the link among those of the waiter, from 1 without gaps
+ * @param dependentId the job that waits
+ * @param place the position of this link among the dependent's links, from 1 without gaps
  * @param jobId the prerequisite
- * @param kind how the waiter depends on it
- * @param own whether it is a member that the waiter's group created
+ * @param kind how the dependent depends on the prerequisite
+ * @param own whether the prerequisite is a member that the dependent's group created
  */
 public record Link(UUID dependentId, int place, UUID jobId, LinkKind kind, boolean own) {
 }

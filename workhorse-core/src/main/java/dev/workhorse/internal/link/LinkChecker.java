@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Releases or ends the jobs whose prerequisites have ended.
+ * Checks dependent jobs whose prerequisites have ended, and releases, fails or cancels
+ * them.
  */
 public final class LinkChecker {
 
@@ -30,8 +31,9 @@ public final class LinkChecker {
 	private static final int MAX_DEPENDENTS = 200;
 
 	/**
-	 * Also the number of waiters that a call wakes. It must exceed {@link #MAX_WAITERS},
-	 * or waiters that are blocked again could keep their notice ahead of all others.
+	 * The max number of links that one check reads, and of dependents that it wakes. It
+	 * must exceed {@link #MAX_DEPENDENTS}. Otherwise dependents that become blocked again
+	 * could keep their prerequisite's notice ahead of all other notices.
 	 */
 	private static final int MAX_LINKS = 1_000;
 
@@ -46,9 +48,9 @@ public final class LinkChecker {
 	private long backOffMillis;
 
 	/**
-	 * Create it.
-	 * @param ready wakes the workers of a queue, given the type of each job that is
-	 * ready; an empty type is unknown
+	 * Create a checker.
+	 * @param ready wakes the workers of a queue, given the type of each ready job; an
+	 * empty string means that the type is unknown
 	 */
 	public LinkChecker(SchemaJdbc jdbc, BiConsumer<String, List<String>> ready, Listeners listeners) {
 		this.jdbc = jdbc;
@@ -57,10 +59,10 @@ public final class LinkChecker {
 	}
 
 	/**
-	 * Check the next waiters that are due.
+	 * Check the next dependent jobs if any check is due.
 	 * @param untilDue the time until the next check, {@code null} if there is none
-	 * @param since the time from which to read, as PostgreSQL writes it
-	 * @return how long to wait before looking for more, {@code null} for no limit
+	 * @param since the earliest due time to scan from, as PostgreSQL formats it
+	 * @return how long to wait before the next call, {@code null} if no check is pending
 	 */
 	public @Nullable Duration checkIfDue(@Nullable Duration untilDue, String since) {
 		if (untilDue == null || untilDue.compareTo(Duration.ZERO) > 0) {
@@ -74,8 +76,9 @@ public final class LinkChecker {
 	}
 
 	/**
-	 * Check the waiters that watch jobs which have just ended.
-	 * @return whether that left no check due
+	 * Check the dependent jobs that watch the given prerequisites, which have just ended.
+	 * @return whether all of them were handled, so that the promoter need not check at
+	 * once
 	 */
 	boolean checkWatchers(List<UUID> ended) {
 		List<Check> checks = check(CHECK_WATCHERS, new MapSqlParameterSource("ids", SqlArrays.uuid(ended)));
@@ -109,7 +112,8 @@ public final class LinkChecker {
 			String verdict = row.getString("verdict");
 			return switch (verdict) {
 				case "released" -> new Check(verdict, row.getString("queue"), decided(row, DependentOutcome.RELEASED));
-				// it may have a failure job
+				// Wake the queue of a failed dependent too, because the failure may have
+				// created a failure job.
 				case "failed" -> new Check(verdict, row.getString("queue"), decided(row, DependentOutcome.FAILED));
 				case "cancelled" -> new Check(verdict, null, decided(row, DependentOutcome.CANCELLED));
 				default -> new Check(verdict, row.getString("wake_queue"), null);

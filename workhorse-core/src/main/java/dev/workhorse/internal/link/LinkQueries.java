@@ -23,11 +23,14 @@ import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Reads the links of a job. Streams fetch one page at a time and hold no connection.
+ * Reads the prerequisites and dependents of a job. The returned streams fetch one page at
+ * a time, and hold no connection in between.
  */
 public final class LinkQueries {
 
-	/** The max number of jobs and links that a walk through one workflow reads. */
+	/**
+	 * The max number of jobs and links that are read to traverse one workflow.
+	 */
 	public static final int MAX_WALKED = 500_000;
 
 	private static final SqlStatement COUNT_LINKS = SqlStatement.load(LinkQueries.class, "count-links.sql");
@@ -144,7 +147,7 @@ public final class LinkQueries {
 			@Nullable String error, Function<Class<?>, @Nullable Object> reader) implements LinkedJob {
 
 		@Override
-		@SuppressWarnings("unchecked") // Class.cast refuses primitive classes
+		@SuppressWarnings("unchecked") // Class.cast rejects primitive types.
 		public <T> @Nullable T result(Class<T> resultType) {
 			if (this.state != JobState.SUCCEEDED) {
 				throw new IllegalStateException(

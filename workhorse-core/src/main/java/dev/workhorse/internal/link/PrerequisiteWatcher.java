@@ -11,15 +11,17 @@ import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.wakeup.WakeUps;
 
 /**
- * Checks waiters as soon as this node has recorded the end of the job that they watch. It
- * is only a shortcut: the end also leaves a notice, which the promoter takes.
+ * Checks dependent jobs as soon as this node has recorded the end of a prerequisite that
+ * they watch. This only lowers latency: a trigger also stores a notice of each such end,
+ * which the promoter processes.
  */
 public final class PrerequisiteWatcher extends Loop {
 
 	private static final int MAX_JOBS = 500;
 
 	/**
-	 * How long notices may gather, so that one round of the promoter serves many ends.
+	 * How long to delay the promoter, so that one of its rounds processes the notices of
+	 * many ended jobs.
 	 */
 	private static final Duration NOTICE_DELAY = Duration.ofMillis(200);
 

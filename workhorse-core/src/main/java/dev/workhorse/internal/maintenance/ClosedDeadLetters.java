@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Marks the dead letters that were redriven or replaced, so that counts and groups no
- * longer read them. Requests do not do this, because it would slow them down.
+ * Flags the dead letters that were redriven or replaced by a newer job, so that counts
+ * and groupings can skip them. Maintenance does this in the background, because doing it
+ * in requests would slow them down.
  */
 final class ClosedDeadLetters {
 
@@ -27,7 +28,8 @@ final class ClosedDeadLetters {
 	private volatile Cursor cursor = START;
 
 	/**
-	 * Look at the next slice of dead letters, and continue while there are some to mark.
+	 * Flag the closed dead letters in the next slice, and continue with further slices as
+	 * long as each has some to flag.
 	 */
 	void flagNextSlice(SchemaJdbc jdbc, BooleanSupplier stopping) {
 		do {

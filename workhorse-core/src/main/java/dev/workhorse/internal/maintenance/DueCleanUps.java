@@ -12,7 +12,8 @@ import dev.workhorse.internal.sql.SqlStatement;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Finds the kinds of row that are worth a clean-up, all in one statement.
+ * Finds out in one statement which kinds of rows need a clean-up, so that maintenance can
+ * skip the others.
  */
 final class DueCleanUps {
 
@@ -22,15 +23,15 @@ final class DueCleanUps {
 	}
 
 	/**
-	 * Find those kinds of which a row may have outlived its retention.
-	 * @param retentions by the name that the statement has for each kind
+	 * Return the kinds that may have a row whose retention is over.
+	 * @param retentions the retention of each kind, by the kind's name in the statement
 	 */
 	static Set<String> among(SchemaJdbc jdbc, Map<String, Duration> retentions) {
 		return Set.copyOf(jdbc.query(FIND_DUE_KINDS, parameter(retentions), (row, index) -> row.getString("kind")));
 	}
 
 	/**
-	 * Write retentions as the parameter {@code retentions_ms}.
+	 * Convert retentions to the JSON parameter {@code retentions_ms}.
 	 */
 	static MapSqlParameterSource parameter(Map<String, Duration> retentions) {
 		ObjectNode millis = JsonNodeFactory.instance.objectNode();

@@ -9,8 +9,8 @@ import dev.workhorse.internal.sql.SqlStatement;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Finds prerequisites that ended while triggers were off, so that their dependents are
- * checked. Each run looks at one slice of the watched jobs.
+ * Finds prerequisites that ended while triggers were off, and schedules a check of their
+ * dependents. Each run scans one slice of the watched prerequisites.
  */
 final class MissedEndScan {
 

@@ -9,8 +9,9 @@ import dev.workhorse.internal.sql.SqlStatement;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Removes rows that have outlived their job, because an old node removed it or the row
- * was not committed yet. Each run looks at one slice of a table.
+ * Removes signal or lineage rows whose job no longer exists. Such rows remain if a node
+ * of an older release removed the job, or if the row was not committed when the job was
+ * removed. Each run scans one slice of a table.
  */
 final class OrphanedRows {
 

@@ -6,9 +6,9 @@ import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.sql.SchemaJdbc;
 
 /**
- * Makes the checks of {@link Maintenance} each minute if clean-ups are rarer. It is a
- * loop of its own, because a rare clean-up can take longer than the leases that the
- * checks extend.
+ * Runs the periodic checks of {@link Maintenance} every minute if the clean-up interval
+ * is longer than that. This is a separate loop, because an infrequent clean-up can
+ * outlast the leases that the checks extend.
  */
 public final class Review extends Loop {
 

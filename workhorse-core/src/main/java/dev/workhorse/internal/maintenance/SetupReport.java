@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Stores this node's retention and set-up warnings, so that the page of any node can show
- * them. No job depends on that, so a failure stops nothing.
+ * Stores this node's retention settings and set-up warnings, so that the page of any node
+ * can show them. No job depends on this report, so a failure to store it is only logged.
  */
 public final class SetupReport {
 
@@ -146,8 +146,8 @@ public final class SetupReport {
 	 * The part of a report that never changes.
 	 *
 	 * @param name the name of the node
-	 * @param runsJobs whether its worker is enabled
-	 * @param retention its retention
+	 * @param runsJobs whether the node's worker is enabled
+	 * @param retention the node's retention settings
 	 */
 	public record Node(String name, boolean runsJobs, RetentionSettings retention) {
 

@@ -1,8 +1,9 @@
 /**
  * Removes expired keys, finished jobs and other rows whose retention is over.
  * <p>
- * Retention runs before keys are freed, so no job is updated just before it is deleted.
- * Requests treat an expired key as free; views and erasures see it until it is freed.
+ * Finished jobs are removed before keys are freed, so no job is updated just before it is
+ * deleted. Requests treat an expired key as free, but views and erasures still see the
+ * key until maintenance frees it.
  */
 @NullMarked
 package dev.workhorse.internal.maintenance;

@@ -3,18 +3,19 @@ package dev.workhorse.internal.observation;
 import dev.workhorse.observation.WorkhorseListener;
 
 /**
- * Also hears of errors, and of the attempts whose own node reports no end.
+ * An internal listener that is also notified of handler errors, and of attempts that were
+ * lost with their node.
  */
 public interface AttemptFailureListener extends WorkhorseListener {
 
 	/**
-	 * This node has taken a job back from an attempt whose lease had expired.
+	 * Called when this node has recovered a job whose attempt's lease had expired.
 	 */
 	void onAttemptLost(String type);
 
 	/**
-	 * This node has stored the error of a failure or a postponement.
-	 * @param error its class, and that of its root cause
+	 * Called when this node has stored the error of a failed or postponed attempt.
+	 * @param error the class names of the error and its root cause
 	 */
 	void onError(String type, String error);
 

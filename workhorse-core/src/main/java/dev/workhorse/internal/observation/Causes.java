@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Causes {
 
-	/** Causes can form a cycle. */
+	/**
+	 * The max length of a chain, because causes can form a cycle.
+	 */
 	private static final int MAX_LENGTH = 50;
 
 	private Causes() {

@@ -6,9 +6,9 @@ import dev.workhorse.PrintableText;
 import org.slf4j.Logger;
 
 /**
- * Tells in the log that a caller who was given an id alone does not know that its request
- * will not run: as a warning where the payload is a new one, once for each job type and
- * hour.
+ * Logs requests that were dropped without the caller noticing, because the call returns
+ * only a job id. If the dropped payload differs from the stored one, this is a warning,
+ * at most once an hour per job type.
  */
 public final class DroppedRequestLog {
 
@@ -23,9 +23,9 @@ public final class DroppedRequestLog {
 	}
 
 	/**
-	 * Log a request that was not taken.
+	 * Log a dropped request.
 	 * @param type the job type
-	 * @param payloadDiffers whether its payload is another than the stored one
+	 * @param payloadDiffers whether the request's payload differs from the stored one
 	 * @param message what happened, and what to do about it
 	 */
 	public void log(String type, boolean payloadDiffers, String message) {
@@ -33,8 +33,8 @@ public final class DroppedRequestLog {
 	}
 
 	/**
-	 * Log a request that an erased job has dropped. It may have been a new one, since
-	 * nothing is left to compare it with.
+	 * Log a request that was dropped because an erased job owns its key. The request may
+	 * have been new work, since the erased job has no payload to compare with.
 	 */
 	public void logErased(String type, UUID jobId) {
 		write(type, this.erasedRepeats.count(type) == 0, "Dropped a request, because the erased job " + jobId

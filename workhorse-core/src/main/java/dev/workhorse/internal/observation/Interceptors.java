@@ -16,10 +16,10 @@ import dev.workhorse.observation.WorkhorseInterceptor;
 import org.springframework.util.ClassUtils;
 
 /**
- * Two interceptors as one.
+ * Chains two interceptors.
  *
- * @param outer goes around the other
- * @param inner goes around the call
+ * @param outer runs first and wraps the inner interceptor
+ * @param inner wraps the call itself
  */
 public record Interceptors(WorkhorseInterceptor outer, WorkhorseInterceptor inner) implements WorkhorseInterceptor {
 
@@ -45,7 +45,8 @@ public record Interceptors(WorkhorseInterceptor outer, WorkhorseInterceptor inne
 	}
 
 	/**
-	 * Warn about each interceptor of a chain that sees attempts, but would miss batches.
+	 * Warn about each interceptor in a chain that overrides {@code aroundAttempt} but not
+	 * {@code aroundBatch}, and so would miss batch handlers.
 	 */
 	public static void warnIfBatchesAreMissed(WorkhorseInterceptor interceptor) {
 		if (interceptor instanceof Interceptors chain) {

@@ -8,7 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All listeners of a job store.
+ * Notifies all listeners of a job store, and logs their exceptions instead of propagating
+ * them.
  */
 public final class Listeners {
 
@@ -35,7 +36,8 @@ public final class Listeners {
 	}
 
 	/**
-	 * Tell each listener what happened; one that throws hurts nobody else.
+	 * Notify each listener. An exception from one listener affects neither the other
+	 * listeners nor the caller.
 	 */
 	public void tell(Consumer<WorkhorseListener> event) {
 		for (WorkhorseListener listener : this.listeners) {
@@ -43,8 +45,9 @@ public final class Listeners {
 				event.accept(listener);
 			}
 			catch (Throwable ex) {
-				// also what Kotlin may throw without declaring it, and any error: what
-				// the listener is told of has happened, and its caller has to know
+				// Catch everything, including errors and Kotlin's undeclared checked
+				// exceptions. The event has already happened, so the caller must not see
+				// a failure.
 				if (ex instanceof InterruptedException) {
 					Thread.currentThread().interrupt();
 				}

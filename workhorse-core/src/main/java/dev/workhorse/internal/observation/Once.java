@@ -4,11 +4,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Remembers which advice has been logged, so that each is logged once.
+ * Remembers the names for which advice has been logged, so that the advice is logged once
+ * per name.
  */
 public final class Once {
 
-	/** Names may come from requests, so further ones get no advice. */
+	/**
+	 * The max number of remembered names, because names may come from requests. Further
+	 * names get no advice.
+	 */
 	private static final int MAX_NAMES = 1_000;
 
 	private final Set<String> names = ConcurrentHashMap.newKeySet();

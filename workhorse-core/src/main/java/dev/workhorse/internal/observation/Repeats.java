@@ -26,9 +26,9 @@ public final class Repeats {
 	};
 
 	/**
-	 * Count one more.
-	 * @return how many have come since the last one that was to be logged in full; 0 if
-	 * this is one
+	 * Count an occurrence of a message.
+	 * @return 0 if the message should be logged in full now, otherwise the number of
+	 * repeats since it last was
 	 */
 	public synchronized int count(String name) {
 		long now = NodeClock.nanos();
@@ -37,7 +37,7 @@ public final class Repeats {
 			this.repeats.put(name, new Repeat(last.since(), last.times() + 1));
 			return last.times() + 1;
 		}
-		// to be the youngest again
+		// Remove the entry first, so that it moves to the end of the eviction order.
 		this.repeats.remove(name);
 		this.repeats.put(name, new Repeat(now, 0));
 		return 0;

@@ -15,7 +15,8 @@ public enum RequestEffect {
 	REFUSED;
 
 	/**
-	 * Takes a label, because stored counts may come from a newer release.
+	 * Classify an outcome by its label. The parameter is not an enum, because stored
+	 * counts may come from a newer release.
 	 */
 	public static RequestEffect of(String outcome) {
 		return switch (outcome) {

@@ -1,5 +1,6 @@
 /**
- * Telling listeners what happened without letting them do harm.
+ * Notifies listeners, chains interceptors, stores trace contexts, and limits repeated log
+ * messages.
  */
 @NullMarked
 package dev.workhorse.internal.observation;

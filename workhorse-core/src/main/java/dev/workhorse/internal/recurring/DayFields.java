@@ -16,8 +16,9 @@ import dev.workhorse.recurring.Recurrence;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two day fields of a cron expression. A day must match both here, and either in Unix
- * cron, so an expression that is copied from there can lose most of its runs.
+ * Checks the day-of-month and day-of-week fields of a cron expression. In Workhorse a day
+ * must match both fields, but in Unix cron only one. An expression that is copied from a
+ * crontab can therefore lose most of its runs.
  */
 final class DayFields {
 
@@ -27,7 +28,9 @@ final class DayFields {
 
 	private static final int DAYS = 31;
 
-	/** Months of 31 days that begin on a Monday, a Tuesday, and so on. */
+	/**
+	 * Seven sample months of 31 days, which begin on a Monday, a Tuesday, and so on.
+	 */
 	private static final List<YearMonth> MONTHS = IntStream.of(2018, 2019, 2020, 2026, 2021, 2022, 2023)
 		.mapToObj((year) -> YearMonth.of(year, 1))
 		.toList();
@@ -43,7 +46,8 @@ final class DayFields {
 
 	/**
 	 * Read the day fields of a recurrence.
-	 * @return {@code null} unless it has a cron expression that sets both
+	 * @return the fields, or {@code null} unless the recurrence has a cron expression
+	 * that sets both
 	 */
 	static @Nullable DayFields ifBothAreSet(Recurrence recurrence) {
 		String cron = recurrence.cron();
@@ -57,9 +61,9 @@ final class DayFields {
 	}
 
 	/**
-	 * Whether both fields restrict the days, and do not meet in every month. Those who
-	 * combine them on purpose pick a weekday from a range of days, as in
-	 * {@code 1-7 * MON}, and so have a run however the month begins.
+	 * Whether both fields restrict the days, and some months have no day that matches
+	 * both. A deliberate combination picks a weekday from a range of days, as in
+	 * {@code 1-7 * MON}, and so matches in every month.
 	 */
 	boolean lookUnintended() {
 		Recurrence ofMonth = ofMonth();
@@ -69,7 +73,8 @@ final class DayFields {
 	}
 
 	/**
-	 * Say what the expression does, and how to run on either kind of day.
+	 * Build the warning's text: the next three run dates, and two expressions that
+	 * together run when either field matches.
 	 */
 	String explain(Instant now) {
 		Recurrence endless = Recurrence.cron(Objects.requireNonNull(this.recurrence.cron())).zone(zone());
@@ -99,8 +104,9 @@ final class DayFields {
 	}
 
 	/**
-	 * The days of the month that the expression leaves out, as a cron field.
-	 * @return {@code null} if they differ from month to month
+	 * Return the days of the month that the day-of-month field does not match, as a cron
+	 * field.
+	 * @return the field, or {@code null} if those days differ from month to month
 	 */
 	private @Nullable String otherDays() {
 		if (this.fields.get(DAY).contains("L") || this.fields.get(DAY).contains("W")) {

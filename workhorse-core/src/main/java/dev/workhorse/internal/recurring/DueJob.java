@@ -19,27 +19,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A recurring job that is due, and what becomes of it.
+ * A recurring job that is due, with the decision about its occurrence.
  *
- * @param name its name
- * @param job what is to be run, with the planned time
+ * @param name the name of the recurring job
+ * @param job the job to create, with the planned time
  * @param occurrence the occurrence as JSON text, {@code null} for none
- * @param turn its times
- * @param untilNext how long until its next turn, {@code null} if it has none
- * @param outcome what becomes of the occurrence, {@code null} if none is due after all
- * @param waitingId the last job, which gives way to a new one, {@code null} for none
+ * @param tick the planned time, and when to check the schedule next
+ * @param untilNext the time until the next tick, {@code null} if there is none
+ * @param outcome the outcome of the occurrence, {@code null} if none is due after all
+ * @param waitingId the schedule's previous job if the new job supersedes it, otherwise
+ * {@code null}
  */
 record DueJob(String name, JobDefinition job, @Nullable String occurrence, Tick tick, @Nullable Duration untilNext,
 		@Nullable OccurrenceOutcome outcome, @Nullable UUID waitingId) {
 
 	private static final Logger logger = LoggerFactory.getLogger(DueJob.class);
 
-	/** An occurrence that comes later was missed because no node was there. */
+	/**
+	 * An occurrence that is found later than this after its planned time counts as late,
+	 * because no node was running to start it.
+	 */
 	static final Duration LATE = Duration.ofMinutes(1);
 
 	/**
-	 * Read a row. One whose times are beyond this node must not hold up the others, nor
-	 * be tried for ever.
+	 * Read a due recurring job. If this node cannot compute its times, it is reported as
+	 * broken and gets paused, so that it neither blocks the others nor is retried
+	 * forever.
 	 */
 	static DueJob of(ResultSet row) throws SQLException {
 		JobDefinition job = JobDefinition.of(row);
@@ -85,7 +90,8 @@ record DueJob(String name, JobDefinition job, @Nullable String occurrence, Tick 
 	}
 
 	/**
-	 * The time that a fixed delay counts from afterwards, {@code null} if that is open.
+	 * Return the time from which the next fixed delay counts, or {@code null} if that
+	 * time is not known yet.
 	 */
 	@Nullable Instant endedAt() {
 		return (starts()) ? null : this.tick.endedAt();

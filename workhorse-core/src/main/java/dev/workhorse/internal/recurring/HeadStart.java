@@ -12,15 +12,18 @@ import dev.workhorse.internal.sql.SchemaJdbc;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the dispatcher begin its transaction just before an occurrence is due and commit
- * it on time. Code that runs so rarely is slow: its statements are often planned anew,
- * and the JVM has not compiled it.
+ * Lets the recurring dispatcher begin its transaction shortly before an occurrence is
+ * due, and commit exactly on time. This hides the slowness of code that runs rarely: its
+ * statements are often planned again, and the JVM has not compiled it.
  */
 final class HeadStart {
 
 	static final Duration LENGTH = Duration.ofMillis(40);
 
-	/** A head start keeps a connection, so only one store at a time gets it. */
+	/**
+	 * Allows only one store at a time to start early, because an early start holds a
+	 * connection while it waits.
+	 */
 	private static final Semaphore PERMIT = new Semaphore(1);
 
 	/** When the next occurrence is due, in terms of {@link NodeClock}. */
@@ -48,8 +51,9 @@ final class HeadStart {
 	}
 
 	/**
-	 * Run work that ends with {@link #awaitClock}.
-	 * @return its result, or nothing if it has to wait for the usual round
+	 * Run work that starts early and ends with {@link #awaitClock}.
+	 * @return the work's result, or an empty list if the occurrences must wait for the
+	 * regular round
 	 */
 	static <T> List<T> attempt(Supplier<List<T>> work) {
 		if (!PERMIT.tryAcquire()) {
@@ -67,8 +71,8 @@ final class HeadStart {
 	}
 
 	/**
-	 * Wait until the database's clock reaches a time. Rolls the work back if it does not,
-	 * as when the clock was set back or stopped.
+	 * Wait until the database's clock reaches the given time. If the clock does not get
+	 * there, as when it was set back or stopped, throw to roll back the transaction.
 	 */
 	static void awaitClock(SchemaJdbc jdbc, Instant time) {
 		Duration left = Duration.between(jdbc.now(), time);

@@ -32,9 +32,9 @@ final class PlannedTimes {
 	}
 
 	/**
-	 * Where a new, changed or resumed schedule continues. For a fixed delay, that is the
-	 * time to look when its last run ended.
-	 * @return the time, {@code null} if it has ended
+	 * Return the next time at which a new, changed or resumed schedule is due. For a
+	 * fixed delay, this is when to check whether its last run has ended.
+	 * @return the time, or {@code null} if the schedule has ended
 	 */
 	static @Nullable Instant upcoming(Recurrence recurrence, Instant now) {
 		if (recurrence.fixedDelay() == null) {
@@ -48,9 +48,11 @@ final class PlannedTimes {
 	}
 
 	/**
-	 * The first planned time, if that has only just passed. It still gets its run, since
-	 * otherwise two clocks would decide whether a start of "now" has one. Not so after
-	 * the end, since retention may have removed the record of that run.
+	 * Return the schedule's first planned time if it passed less than a minute ago. That
+	 * time still gets its run; otherwise the difference between the application's and the
+	 * database's clocks would decide whether a schedule that starts "now" runs. After the
+	 * schedule's end, return {@code null}, because retention may have removed the record
+	 * of that run.
 	 */
 	static @Nullable Instant justStarted(Recurrence recurrence, Instant now) {
 		return Optional.ofNullable(recurrence.from())
@@ -61,7 +63,7 @@ final class PlannedTimes {
 	}
 
 	/**
-	 * Whether a time is neither before the start nor after the end.
+	 * Whether a time lies between the schedule's start and end, both inclusive.
 	 */
 	static boolean includes(Recurrence recurrence, Instant time) {
 		Instant from = recurrence.from();
@@ -70,8 +72,8 @@ final class PlannedTimes {
 	}
 
 	/**
-	 * The last planned time that has come. There may be millions since the first, so the
-	 * time between is halved until none is left.
+	 * Return the latest planned time that is not after {@code now}. This is a binary
+	 * search, because millions of planned times may have passed since the first.
 	 */
 	static Instant latest(Recurrence recurrence, Instant first, Instant now) {
 		Instant latest = first;

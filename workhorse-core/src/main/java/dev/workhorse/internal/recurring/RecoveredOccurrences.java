@@ -10,12 +10,13 @@ import dev.workhorse.internal.sql.SqlStatement;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Keeps retried and redriven occurrences from running concurrently with their schedule.
- * They are held, and released one at a time while the schedule is idle.
+ * Keeps retried and redriven occurrences from running concurrently with other jobs of
+ * their schedule. They are blocked, and released one at a time while the schedule is
+ * idle.
  * <p>
- * A held job waits behind itself ({@code after_id} is its own id), so neither a promoter
- * of any version nor "run now" starts it. It keeps its place in an ordered key, except
- * where {@code gives_way} finds that it might block the very job that it waits for.
+ * A blocked job has its own id in {@code after_id}, so neither a promoter of any version
+ * nor "run now" starts it. It keeps its position in an ordered key, unless the SQL
+ * function {@code gives_way} finds that it might block the very job that it waits for.
  */
 public final class RecoveredOccurrences {
 
@@ -32,15 +33,16 @@ public final class RecoveredOccurrences {
 	}
 
 	/**
-	 * Hold the occurrences among jobs that the current transaction has recovered.
-	 * @return whether there were any
+	 * Block those of the given recovered jobs that are occurrences which must not
+	 * overlap.
+	 * @return whether any job was blocked
 	 */
 	public static boolean block(SchemaJdbc jdbc, List<UUID> jobIds) {
 		return jdbc.update(HOLD_OCCURRENCES, new MapSqlParameterSource("ids", SqlArrays.uuid(jobIds))) > 0;
 	}
 
 	/**
-	 * Release the next held occurrence of each idle schedule.
+	 * Release the next blocked occurrence of each idle schedule, in a new transaction.
 	 * @return the queues of the released jobs
 	 */
 	public static List<String> release(SchemaJdbc jdbc) {
@@ -48,8 +50,9 @@ public final class RecoveredOccurrences {
 	}
 
 	/**
-	 * Release them in the current transaction, so that no later job of an ordered key
-	 * overtakes an occurrence that it has just recovered.
+	 * Release the next blocked occurrence of each idle schedule in the current
+	 * transaction. Then no later job of an ordered key can overtake an occurrence that
+	 * this transaction has just recovered.
 	 */
 	public static List<String> releaseInTransaction(SchemaJdbc jdbc) {
 		return jdbc.tryLock(RELEASE)
@@ -58,8 +61,8 @@ public final class RecoveredOccurrences {
 	}
 
 	/**
-	 * Prevent releases until the current transaction ends, so that it can start new
-	 * occurrences.
+	 * Prevent the release of blocked occurrences until the current transaction ends, so
+	 * that the transaction can start new occurrences without an overlap.
 	 */
 	public static void preventReleases(SchemaJdbc jdbc) {
 		jdbc.holdOff(RELEASE);

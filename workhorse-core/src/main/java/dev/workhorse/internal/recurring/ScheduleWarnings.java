@@ -63,9 +63,9 @@ final class ScheduleWarnings {
 	}
 
 	/**
-	 * Check a schedule that is made at run time. Thousands of them may share an
+	 * Check a schedule that is created at run time. Thousands of schedules may share an
 	 * expression, so each expression is checked once an hour, and the zone is explained
-	 * once. Its name may identify a person, and is only logged.
+	 * once. The schedule's name may identify a person, so it is logged but not stored.
 	 */
 	void checkUnlessRepeated(String name, Recurrence recurrence, boolean zoneChosen) {
 		if (isTiedToUtc(recurrence, zoneChosen) && this.zones.isFirst((recurrence.cron() != null) ? "cron" : "every")) {

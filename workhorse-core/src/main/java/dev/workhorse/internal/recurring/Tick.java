@@ -12,24 +12,29 @@ import dev.workhorse.recurring.Recurrence;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides at {@code next_at} whether a recurring job is due, and when to check it again.
+ * The decision that is made when a recurring job's {@code next_at} arrives: whether an
+ * occurrence is due, and when to check again.
  * <p>
- * Nothing reports the end of a run to a fixed delay. The next run cannot be due sooner
- * than one delay after the last one was seen live, so it is enough to look again by then.
+ * A schedule with a fixed delay is not notified when its run ends. Its next run cannot be
+ * due sooner than one delay after the last run was seen live, so checking again by then
+ * is enough.
  *
  * @param planned the planned time of the occurrence, {@code null} if none is due
- * @param late how long it has been due
+ * @param late how long the occurrence has been due
  * @param next the new {@code next_at}, {@code null} if the recurring job has ended
- * @param endedAt the time that a fixed delay counts from if no job starts now,
- * {@code null} if that is open
+ * @param endedAt the time from which a fixed delay counts if no job starts now,
+ * {@code null} if that time is not known yet
  */
 record Tick(@Nullable Instant planned, Duration late, @Nullable Instant next, @Nullable Instant endedAt) {
 
-	/** Bounds how much later the next run comes if a short job is removed unnoticed. */
+	/**
+	 * How soon a fixed-delay schedule first checks whether its run has ended. This limits
+	 * how late the next run is if a short job is removed before its end was seen.
+	 */
 	private static final Duration FIRST_CHECK_DELAY = Duration.ofMinutes(1);
 
 	/**
-	 * Read a row of {@code take-due.sql}.
+	 * Compute the tick for a row of {@code take-due.sql}.
 	 */
 	static Tick of(ResultSet row, Recurrence recurrence) throws SQLException {
 		Duration delay = recurrence.fixedDelay();
@@ -41,7 +46,8 @@ record Tick(@Nullable Instant planned, Duration late, @Nullable Instant next, @N
 		Instant due = SqlValues.instant(row, "run_at");
 		Instant planned = PlannedTimes.latest(recurrence, due, now);
 		Instant next = recurrence.findNext(now).orElse(null);
-		// the start or the end may have changed while it was due
+		// The schedule's start or end may have been changed after the occurrence became
+		// due.
 		if (!isManualRun(row) && !PlannedTimes.includes(recurrence, planned)) {
 			return nothingDue(next, null);
 		}
@@ -63,7 +69,8 @@ record Tick(@Nullable Instant planned, Duration late, @Nullable Instant next, @N
 			return nothingDue(null, ended);
 		}
 		if (row.getBoolean("earlier_one_runs")) {
-			// its end is not stored, so the delay counts from the first look after it
+			// The end of that earlier run is not stored, so count the delay from the
+			// first check that finds it ended.
 			Instant check = nextCheck(now, now, delay);
 			return nothingDue(check, check);
 		}
@@ -84,7 +91,8 @@ record Tick(@Nullable Instant planned, Duration late, @Nullable Instant next, @N
 	}
 
 	/**
-	 * The looks at a run get rarer as it gets older, so that a backlog causes few writes.
+	 * Return when to check again whether a run has ended. The checks become less frequent
+	 * as the run gets older, so that a backlog causes few writes.
 	 */
 	private static Instant nextCheck(Instant planned, Instant now, Duration delay) {
 		Duration wait = Collections.max(List.of(FIRST_CHECK_DELAY, Duration.between(planned, now)));

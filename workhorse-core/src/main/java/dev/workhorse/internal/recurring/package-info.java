@@ -1,6 +1,7 @@
 /**
- * Recurring jobs: declared by handlers or made at run time, and moved on from one planned
- * time to the next by whichever node comes first.
+ * Stores recurring jobs, which handlers declare or applications create at run time, and
+ * creates a job for each occurrence. Whichever node first locks a due recurring job
+ * advances it to its next planned time.
  */
 @NullMarked
 package dev.workhorse.internal.recurring;

@@ -18,8 +18,9 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Locks jobs for an erasure, with their relatives and all rows that hold their data. It
- * takes all of them or none, and waits for a busy job only while it holds no other.
+ * Locks jobs for an erasure, together with their relatives and all rows that contain
+ * their data. It takes all locks or none, and waits for a locked job only after releasing
+ * all others.
  */
 final class FamilyLocks {
 
@@ -35,7 +36,10 @@ final class FamilyLocks {
 	private static final SqlStatement END_JOB_TRANSACTIONS = SqlStatement.load(FamilyLocks.class,
 			"end-job-transactions.sql");
 
-	/** How long a handler's open transaction may hold up the erasure of its job. */
+	/**
+	 * How long an erasure waits for a handler's open transaction before it terminates
+	 * that transaction.
+	 */
 	private static final Duration HANDLER_GRACE = Duration.ofSeconds(1);
 
 	private final Session session;
@@ -48,14 +52,15 @@ final class FamilyLocks {
 	}
 
 	/**
-	 * Lock until the session's transaction ends.
+	 * Lock the jobs, their relatives and their data until the session's transaction ends.
 	 */
 	Family lock(List<UUID> jobIds) {
 		return this.session.allOrNothing(() -> {
 			Family family = findFamily(jobIds);
 			while (true) {
 				if (this.jobs.tryLockAllOrAwait(family.withAncestors()) && tryLockDataOrAwait(family.ids())) {
-					// Relatives may have been added before the locks; now none can be.
+					// Read the family again, because relatives may have been added before
+					// the locks were taken. No more can be added now.
 					Family current = findFamily(jobIds);
 					if (current.equals(family)) {
 						return family;
@@ -114,7 +119,8 @@ final class FamilyLocks {
 	 * The jobs that an erasure changes.
 	 *
 	 * @param ids the selected jobs and their relatives
-	 * @param ancestors the other jobs whose errors repeat a message of theirs
+	 * @param ancestors the other jobs whose stored errors quote an error message of these
+	 * jobs
 	 */
 	record Family(List<UUID> ids, List<Ancestor> ancestors) {
 
@@ -125,10 +131,11 @@ final class FamilyLocks {
 	}
 
 	/**
-	 * A job that failed at children.
+	 * A parent or higher ancestor that failed because of its children, and whose error
+	 * quotes their messages.
 	 *
 	 * @param id the job
-	 * @param childNames the children whose messages must go
+	 * @param childNames the names of the children whose quoted messages must be erased
 	 */
 	record Ancestor(UUID id, Set<String> childNames) {
 	}

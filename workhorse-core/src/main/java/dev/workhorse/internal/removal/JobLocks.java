@@ -13,9 +13,9 @@ import dev.workhorse.internal.transaction.Session;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Locks live jobs for an operator's action, each with the started job that it waits
- * behind. It waits for a busy job only after it has released the others, so it cannot
- * deadlock with a caller that takes them in another order.
+ * Locks live jobs for an operator's action, each together with the started job that it is
+ * queued behind. It waits for a locked job only after releasing the others, so it cannot
+ * deadlock with a caller that locks them in another order.
  */
 public final class JobLocks {
 
@@ -39,7 +39,8 @@ public final class JobLocks {
 	}
 
 	/**
-	 * Lock the given jobs up to the first busy one, but at least one.
+	 * Lock the given jobs in order, stopping before the first one that another
+	 * transaction has locked. Waits if necessary to lock at least one.
 	 * @return how many are locked
 	 */
 	public int lockFirst(List<UUID> jobIds) {
@@ -51,8 +52,8 @@ public final class JobLocks {
 	}
 
 	/**
-	 * Lock a job and the one that it waits behind. If there is none, this spares the
-	 * caller's transaction a savepoint.
+	 * Lock a job and the started job that it is queued behind. If there is no such job,
+	 * this avoids a savepoint in the caller's transaction.
 	 */
 	public void lockOne(UUID jobId) {
 		if (this.session.jdbc()
@@ -63,8 +64,9 @@ public final class JobLocks {
 	}
 
 	/**
-	 * Take one turn of {@link #lockAll}, within the caller's savepoint.
-	 * @return false if a job was busy; it is then the only one that is locked
+	 * Try once to lock all jobs, within the caller's savepoint. If another transaction
+	 * has locked one, roll back to the savepoint and wait for that job.
+	 * @return whether all jobs are locked; otherwise only the awaited job is
 	 */
 	boolean tryLockAllOrAwait(List<UUID> jobIds) {
 		Optional<Busy> busy = tryLock(jobIds);

@@ -8,8 +8,8 @@ import dev.workhorse.internal.sql.DistributedSchemas;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Finds out whether Citus manages a job store. Plain statements would accept and run jobs
- * there, but record no result.
+ * Detects whether Citus distributes a job store. Without the Citus module, the normal
+ * statements would accept and run jobs there, but fail to record their results.
  */
 public final class Distribution {
 
@@ -37,7 +37,8 @@ public final class Distribution {
 	}
 
 	/**
-	 * Refuse a schema in which this node could not run jobs.
+	 * Refuse a schema that Citus distributes while the Citus module is missing, or whose
+	 * tables Citus manages individually.
 	 */
 	static void check(JdbcTemplate jdbc, String schema) {
 		if (!exists(jdbc, "pg_dist_partition")) {
@@ -61,8 +62,8 @@ public final class Distribution {
 	}
 
 	/**
-	 * Refuse an outdated store if it is distributed. Its upgrade blocks other nodes, so
-	 * no node begins it unasked.
+	 * Refuse an outdated store if it is distributed. Upgrading a distributed store blocks
+	 * the other nodes, so a node never starts that upgrade automatically.
 	 */
 	static void refuseOutdated(JdbcTemplate jdbc, String schema, int found) {
 		if (isDistributed(jdbc, schema)) {
@@ -71,7 +72,8 @@ public final class Distribution {
 	}
 
 	private static SchemaException outdated(String schema, int found) {
-		// Citus rejects the statements that rewrite the rows of version 0
+		// Version 0 cannot be upgraded in place, because Citus rejects the statements
+		// that rewrite its rows.
 		String remedy = (found == 0) ? "restore a dump of it into a local schema, upgrade that, then distribute it"
 				: "stop its nodes, then call CitusSchemas.upgrade(dataSource, \"%s\")".formatted(schema);
 		return new SchemaException("Distributed schema '%s' is at version %d, but version %d is needed; %s"

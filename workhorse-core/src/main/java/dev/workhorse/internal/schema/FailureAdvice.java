@@ -7,8 +7,8 @@ import java.util.Objects;
 import org.springframework.core.NestedExceptionUtils;
 
 /**
- * Explains why the schema could not be read or changed. The advice follows from the SQL
- * state, and a state without a known cure gets none.
+ * Explains why the schema could not be read or changed, and suggests a next step based on
+ * the SQL state.
  */
 final class FailureAdvice {
 

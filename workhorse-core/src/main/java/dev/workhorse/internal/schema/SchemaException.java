@@ -4,8 +4,8 @@ import dev.workhorse.WorkhorseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The database is not one that jobs can be kept in, or its schema is not the expected
- * one.
+ * Thrown if the database cannot be used as a job store, or if its schema is missing or
+ * has the wrong version.
  */
 public final class SchemaException extends WorkhorseException {
 

@@ -29,9 +29,10 @@ public final class SchemaExport {
 			                  db/V8 gives db/V8_001__workhorse_<change>.sql and so on""";
 
 	/**
-	 * One migration must serve a new database, and one in which Workhorse has created the
-	 * schema. It must not pass over an older schema, because a later migration that
-	 * upgrades it would then fail in new databases.
+	 * Wraps the creation script so that it works both in a new database and in one where
+	 * Workhorse has already created the schema. It fails on an older schema instead of
+	 * skipping it, because a later migration that upgraded that schema would then fail in
+	 * new databases.
 	 */
 	private static final String CREATE_IF_ABSENT = """
 			do $migration$
@@ -136,7 +137,7 @@ public final class SchemaExport {
 	}
 
 	/**
-	 * One change as a migration of its own.
+	 * A Liquibase change set, exported as a separate migration file.
 	 *
 	 * @param name ends with {@code _concurrently} if it must not run in a transaction
 	 * @param sql the statements

@@ -11,7 +11,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
- * Work in a transaction on its own connection. It is rolled back unless it commits.
+ * Schema work that runs in a transaction on its own connection. The transaction is rolled
+ * back unless the work commits it.
  */
 @FunctionalInterface
 interface SchemaTransaction {

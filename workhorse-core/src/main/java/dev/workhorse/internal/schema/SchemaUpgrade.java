@@ -22,10 +22,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
- * Brings a schema in use to its next version. Each change set is a transaction of its
- * own, and waits for a table only as briefly as requests can wait behind it. If it does
- * not get the table, it lets them pass and tries again. Indexes are built outside of
- * transactions, so that nobody waits for them.
+ * Upgrades a schema to its next version while nodes use it. Each change set runs in its
+ * own transaction with a short lock timeout, because requests queue up behind a waiting
+ * lock. After a timeout, the upgrade pauses and tries again. Indexes are built
+ * concurrently, so that they block no requests.
  */
 final class SchemaUpgrade {
 
@@ -35,16 +35,20 @@ final class SchemaUpgrade {
 
 	private static final Duration PAUSE = Duration.ofSeconds(3);
 
-	/** Enough for ten minutes. */
+	/**
+	 * The max tries for one file, which take about ten minutes with their pauses.
+	 */
 	private static final int MAX_TRIES = 170;
 
-	/** A lock timeout, and a deadlock. */
+	/**
+	 * The SQL states of a lock timeout and a deadlock.
+	 */
 	private static final Set<String> RETRYABLE_SQL_STATES = Set.of("55P03", "40P01");
 
 	/**
-	 * An index build unlocks its table before it commits, and dropping the index in
-	 * between fails with this message. It has no SQL state of its own, and is never
-	 * translated.
+	 * A concurrent index build unlocks its table before it commits, and dropping the
+	 * index in between fails with this message. The error is recognized by its text,
+	 * because it has no SQL state of its own and is never translated.
 	 */
 	private static final String CATALOG_RACE = "tuple concurrently updated";
 
@@ -55,8 +59,8 @@ final class SchemaUpgrade {
 	private final int version;
 
 	/**
-	 * Whether the schema also has the application's tables, perhaps with those of its
-	 * Liquibase.
+	 * Whether the schema also contains the application's tables, which may include the
+	 * application's own Liquibase tables.
 	 */
 	private final boolean shared;
 
@@ -108,8 +112,8 @@ final class SchemaUpgrade {
 	}
 
 	/**
-	 * The server finishes a commit although its node is dead. Until then, Liquibase would
-	 * miss that node's last change set or its lock.
+	 * Wait for any commit of a killed node that the server is still finishing. Until
+	 * then, Liquibase would not see that node's last change set or its lock.
 	 */
 	private void awaitCommitOfKilledNode(Tables tables) throws SQLException, ChangelogException {
 		SchemaTransaction.run(this.dataSource, (connection, jdbc) -> {
@@ -128,9 +132,10 @@ final class SchemaUpgrade {
 	}
 
 	/**
-	 * Bounds how long a change waits for a table. Before that, it waits for vacuum, and
-	 * for an index that a killed node was building. That keeps nobody else waiting, and
-	 * vacuum gives way only to somebody who waits for more than a second.
+	 * Limit how long a change waits for a table lock. First wait, without a limit, for
+	 * autovacuum and for an index build of a killed node. That first wait blocks no
+	 * requests, and is needed because autovacuum yields only to a session that waits for
+	 * more than a second.
 	 */
 	private void boundLockWaits(Connection connection, boolean inTransaction) {
 		JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));

@@ -14,11 +14,11 @@ import org.postgresql.jdbc.PgConnection;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /**
- * Connections that can run a script of several statements. With
- * {@code prepareThreshold=-1} the driver would prepare all of them before it runs the
- * first, and fail on a table that the script has yet to create. With
- * {@code defaultRowFetchSize} it would keep a cursor open for each query of the script,
- * and PostgreSQL would refuse to alter their tables.
+ * Provides connections that can run a script of several statements, whatever the driver's
+ * settings. With {@code prepareThreshold=-1}, the driver would prepare all statements
+ * before running the first, and fail on a table that the script has yet to create. With
+ * {@code defaultRowFetchSize}, it would keep a cursor open for each query, and PostgreSQL
+ * would refuse to alter the queried tables.
  */
 public final class ScriptConnections extends DelegatingDataSource {
 
@@ -49,7 +49,8 @@ public final class ScriptConnections extends DelegatingDataSource {
 				new Class<?>[] { Connection.class }, handler);
 	}
 
-	// A statement copies these settings when it is created, and cannot undo them.
+	// Changes the connection's settings temporarily, because a statement copies them when
+	// it is created and cannot reset them later.
 	private static Statement unpreparedStatement(Connection connection) throws SQLException {
 		if (!connection.isWrapperFor(PgConnection.class)) {
 			return connection.createStatement();

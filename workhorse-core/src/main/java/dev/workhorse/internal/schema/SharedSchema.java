@@ -9,14 +9,18 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Tells Workhorse's objects from those of an application in the same schema.
+ * Distinguishes Workhorse's database objects from the application's objects in the same
+ * schema.
  */
 public final class SharedSchema {
 
 	private static final Pattern CREATED = Pattern.compile(
 			"create (?:or replace |unique |unlogged )?(?:table|view|function|domain|sequence|index) (?:if not exists )?(?:workhorse\\.)?(\\w+)");
 
-	/** A table {@code queue_rate} marks version 0. */
+	/**
+	 * The names of all objects that the schema scripts create. {@code queue_rate} is
+	 * reserved too, because a table of that name identifies version 0.
+	 */
 	private static final Supplier<List<String>> RESERVED_NAMES = SingletonSupplier
 		.of(() -> Stream
 			.concat(Stream.of("queue_rate"),
@@ -45,7 +49,8 @@ public final class SharedSchema {
 	}
 
 	/**
-	 * Refuse a schema without a job store in which one of the names is taken.
+	 * Refuse a schema that has no job store yet, but already has an object with one of
+	 * Workhorse's names.
 	 */
 	static void checkNames(JdbcTemplate jdbc, String schema) {
 		List<String> taken = jdbc.queryForList(FIND_TAKEN, String.class, schema,

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * What a running node has reported about its set-up. The endpoint returns it as JSON, so
- * released components keep their names.
+ * The set-up that a running node has reported. The endpoint returns this record as JSON,
+ * so released components must keep their names.
  *
  * @param id identifies the report, not the node's worker
  * @param name the name of the node
  * @param runsJobs whether its worker is enabled
  * @param reportedAt when it last reported
- * @param retentionMs how long it keeps what has ended
+ * @param retentionMs how long the node keeps finished jobs and dispatched events
  * @param warnings its warnings since it started
  */
 public record NodeSetup(UUID id, String name, boolean runsJobs, Instant reportedAt, Retention retentionMs,

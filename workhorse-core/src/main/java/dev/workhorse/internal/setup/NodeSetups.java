@@ -8,8 +8,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The starter's access to the set-ups that a {@code Workhorse} knows. That class
- * registers an accessor here, because a public method would become part of the API.
+ * Gives the starter access to the node set-ups of a {@code Workhorse} instance.
+ * {@code Workhorse} registers an accessor here, because a public method on it would
+ * become part of the API.
  */
 public final class NodeSetups {
 
@@ -29,7 +30,8 @@ public final class NodeSetups {
 	}
 
 	/**
-	 * Return those of a {@code Workhorse}. A mock has none.
+	 * Return the node set-ups of a {@code Workhorse} instance. For a mock, the result is
+	 * empty.
 	 */
 	public static NodeSetups of(Object workhorse) {
 		return Objects.requireNonNullElseGet(accessor.apply(workhorse),
@@ -37,7 +39,7 @@ public final class NodeSetups {
 	}
 
 	/**
-	 * Report further warnings as those of this node.
+	 * Include the warnings of another source in this node's report.
 	 */
 	public void include(SetupWarnings further) {
 		this.warnings.include(further);

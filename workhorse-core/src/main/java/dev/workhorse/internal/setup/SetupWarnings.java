@@ -17,14 +17,17 @@ import org.slf4j.helpers.FormattingTuple;
 import org.slf4j.helpers.MessageFormatter;
 
 /**
- * The set-up warnings of one node. Logs each once, and keeps it for the page. Texts are
- * stored in every job store of the node, where no erasure reaches them. So they must
- * contain no payloads, keys or secrets, and only names from the code or its
- * configuration.
+ * Collects the set-up warnings of one node. Each warning is logged once and kept for the
+ * page. The texts are stored in every job store of the node, and erasures do not touch
+ * them. So they must contain no payloads, keys or secrets, and only names from the code
+ * or its configuration.
  */
 public final class SetupWarnings {
 
-	/** Subjects may come from requests or stored JSON. Further ones are dropped. */
+	/**
+	 * The max number of subjects per kind of warning, because subjects may come from
+	 * requests or stored JSON. Further subjects are dropped.
+	 */
 	static final int MAX_SUBJECTS = 100;
 
 	static final int MAX_LISTED = 5;
@@ -53,16 +56,18 @@ public final class SetupWarnings {
 	}
 
 	/**
-	 * Create the warnings of code that belongs to no node, such as a codec. Every node
-	 * that exists in this JVM when one is reported lists it.
+	 * Create a collector for code that belongs to no node, such as a codec. Each of its
+	 * warnings is listed by every node that exists in this JVM when the warning is
+	 * reported.
 	 */
 	public static SetupWarnings shared() {
 		return new SetupWarnings(true);
 	}
 
 	/**
-	 * Mark an argument that may contain data of a job or identify a user, such as the
-	 * name of a step, a schedule or a tenant's store. It is logged, but not stored.
+	 * Wrap a message argument so that it is logged, but not stored. Use this for text
+	 * that may contain job data or identify a user, such as the name of a step, a
+	 * schedule or a tenant's store.
 	 */
 	public static Object logOnly(@Nullable String argument) {
 		return new LogOnly(argument);
@@ -117,8 +122,8 @@ public final class SetupWarnings {
 	}
 
 	/**
-	 * List the first texts of each warning that is not silenced, and say how many more
-	 * there are.
+	 * List the first few texts of each warning that is not silenced, followed by the
+	 * number of omitted texts.
 	 */
 	public List<Entry> list() {
 		List<Entry> entries = new ArrayList<>();
@@ -165,7 +170,7 @@ public final class SetupWarnings {
 	 * A reported warning.
 	 *
 	 * @param name the label of a {@link SetupWarning}, possibly of a later release
-	 * @param text what is wrong, and the cure
+	 * @param text describes the problem and its fix
 	 */
 	public record Entry(String name, String text) {
 

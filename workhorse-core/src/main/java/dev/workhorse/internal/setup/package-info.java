@@ -1,6 +1,6 @@
 /**
- * Warnings about an application's set-up. Every other package may use this one, so it
- * imports none of them.
+ * Collects warnings about an application's set-up. Every other package may use this
+ * package, so it imports none of them.
  */
 @NullMarked
 package dev.workhorse.internal.setup;

@@ -15,7 +15,8 @@ public final class AuditValues {
 	}
 
 	/**
-	 * The parameters {@code by}, {@code reason} and {@code details}, which has both.
+	 * Return the parameters {@code by} and {@code reason}, and {@code details}, which
+	 * contains both as JSON.
 	 */
 	public static MapSqlParameterSource of(Audit audit) {
 		return new MapSqlParameterSource("by", audit.by()).addValue("reason", audit.reason())
@@ -23,7 +24,7 @@ public final class AuditValues {
 	}
 
 	/**
-	 * The form in which it is stored.
+	 * Return the actor and the reason as the JSON object that is stored.
 	 */
 	public static ObjectNode json(Audit audit) {
 		return JsonNodeFactory.instance.objectNode().put("by", audit.by()).put("reason", audit.reason());

@@ -8,17 +8,21 @@ import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * The service that {@code workhorse-citus} provides.
+ * The service interface through which the optional module {@code workhorse-citus}
+ * supports distributed schemas.
  */
 public interface DistributedSchemas {
 
-	/** The provider on the class path. */
+	/**
+	 * The implementation on the class path, if there is one.
+	 */
 	Optional<DistributedSchemas> INSTALLED = ServiceLoader
 		.load(DistributedSchemas.class, DistributedSchemas.class.getClassLoader())
 		.findFirst();
 
 	/**
-	 * Create the form for one store, which need not be distributed or exist yet.
+	 * Create the {@link StatementForm} for one store. The store need not be distributed
+	 * or exist yet.
 	 */
 	StatementForm formFor(String schema);
 
@@ -28,7 +32,7 @@ public interface DistributedSchemas {
 	void beforeCreation(JdbcTemplate transaction);
 
 	/**
-	 * Add what this release needs to a distributed store.
+	 * Create the functions and triggers that this release needs in a distributed store.
 	 */
 	void migrate(DataSource dataSource, String schema);
 

@@ -11,8 +11,9 @@ import org.postgresql.core.BaseConnection;
 import org.postgresql.core.TransactionState;
 
 /**
- * Reads what the driver knows of a connection, without a round trip. The pool of an
- * application server has its own copy of the driver, which only reflection can call.
+ * Reads a connection's state from the PostgreSQL driver, without a round trip. An
+ * application server's pool may load its own copy of the driver, which can only be called
+ * by reflection.
  */
 public final class DriverState {
 
@@ -20,8 +21,8 @@ public final class DriverState {
 	}
 
 	/**
-	 * Whether the server's last answer reported this state. False if a wrapper hides the
-	 * driver.
+	 * Whether the driver last saw the connection's transaction in the given state.
+	 * Returns {@code false} if a wrapper hides the driver.
 	 */
 	public static boolean is(Connection connection, TransactionState state) throws SQLException {
 		if (connection.isWrapperFor(BaseConnection.class)) {
@@ -41,7 +42,8 @@ public final class DriverState {
 
 	private static @Nullable Object askOtherCopy(Connection connection, String getter) {
 		try {
-			// Spring's proxies wrap the connection, but not its metadata
+			// Find the driver's class loader through the metadata, because Spring's
+			// proxies wrap the connection but not its metadata.
 			ClassLoader loader = connection.getMetaData().unwrap(DatabaseMetaData.class).getClass().getClassLoader();
 			Class<?> driver = Class.forName(BaseConnection.class.getName(), false, loader);
 			return driver.getMethod(getter).invoke(connection.unwrap(driver));

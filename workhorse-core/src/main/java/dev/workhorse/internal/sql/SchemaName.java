@@ -4,11 +4,13 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Checks the name of a schema, and writes it into SQL.
+ * Validates a schema name, and quotes it for SQL where needed.
  */
 public final class SchemaName {
 
-	/** What {@link #isValid} asks for, in the words of an error message. */
+	/**
+	 * Describes a valid schema name, for error messages.
+	 */
 	public static final String RULE = "a lower-case identifier of at most 63 letters, digits and underscores "
 			+ "that does not begin with pg_";
 

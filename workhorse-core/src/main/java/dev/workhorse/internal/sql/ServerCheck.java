@@ -23,8 +23,8 @@ public final class ServerCheck {
 	}
 
 	/**
-	 * Explain why a server that is not supported cannot be used.
-	 * @param cure how to connect to another one
+	 * Build the message that explains why an unsupported server cannot be used.
+	 * @param cure the advice on how to connect to another server
 	 */
 	public static String refusal(Connection connection, String cure) throws SQLException {
 		DatabaseMetaData server = connection.getMetaData();

@@ -6,7 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Changes SQL without touching its strings. A dollar-quoted body counts as code.
+ * Rewrites SQL text without changing its string literals. A dollar-quoted body is treated
+ * as code.
  */
 public final class SqlText {
 
@@ -22,7 +23,7 @@ public final class SqlText {
 	}
 
 	/**
-	 * Split SQL at the semicolons of its code.
+	 * Split SQL at the semicolons outside of string literals and comments.
 	 */
 	public static List<String> statements(String sql) {
 		return List.of(rewriteCode(sql, (code) -> code.replace(';', '\0')).split("\0"));

@@ -14,7 +14,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Times and lists as they go into statements and come out of rows.
+ * Converts times and arrays for statement parameters and from result rows.
  */
 public final class SqlValues {
 
@@ -31,7 +31,7 @@ public final class SqlValues {
 	}
 
 	/**
-	 * Read a time that is always there.
+	 * Read a time from a column that is never null.
 	 * @param row the row
 	 * @param column the column
 	 * @return the time
@@ -54,8 +54,9 @@ public final class SqlValues {
 	}
 
 	/**
-	 * Read a text, and add an ellipsis if the column {@code <column>_cut} says that the
-	 * statement has cut it. Not every database's encoding has that character.
+	 * Read a text column, and append an ellipsis if the column {@code <column>_cut} says
+	 * that the statement truncated the text. Java adds the ellipsis, because not every
+	 * database encoding has that character.
 	 */
 	public static @Nullable String excerpt(ResultSet row, String column) throws SQLException {
 		String text = row.getString(column);

@@ -3,13 +3,15 @@ package dev.workhorse.internal.sql;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Decides in which form the statements of one store are sent.
+ * Decides how the statements of one store are sent: as plain SQL, or as function calls on
+ * Citus.
  */
 @FunctionalInterface
 public interface StatementForm {
 
 	/**
-	 * Return what to send. It takes the same values and has the same result.
+	 * Return the statement to send in place of the given one. It takes the same
+	 * parameters and returns the same result.
 	 * @param statement a statement as it was loaded
 	 * @param jdbc the connection that will send it, perhaps in a read-only transaction
 	 */

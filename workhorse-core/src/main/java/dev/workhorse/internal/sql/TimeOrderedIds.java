@@ -5,9 +5,9 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Makes UUIDs of version 7: a millisecond timestamp first, so that new rows lie together
- * in the index, then a counter of 12 bits, so that jobs accepted one after the other keep
- * their order, then 62 random bits.
+ * Generates version 7 UUIDs. They start with a millisecond timestamp, so that new rows
+ * are adjacent in the index. A 12-bit counter follows, so that jobs accepted one after
+ * the other keep their order, and then 62 random bits.
  */
 public final class TimeOrderedIds {
 
@@ -25,13 +25,13 @@ public final class TimeOrderedIds {
 	private static final AtomicLong last = new AtomicLong();
 
 	/**
-	 * Make an id.
-	 * @return the id, greater than every other one made here before
+	 * Generate an id.
+	 * @return an id that is greater than all earlier ids from this JVM
 	 */
 	public UUID next() {
 		long now = System.currentTimeMillis() << COUNTER_BITS;
-		// a counter that is used up, or a clock set back, borrows from the next
-		// millisecond
+		// If the counter overflows or the clock is set back, the timestamp runs ahead of
+		// the clock, so that ids keep increasing.
 		long next = last.updateAndGet((before) -> Math.max(before + 1, now));
 		long most = ((next >>> COUNTER_BITS) << 16) | VERSION | (next & COUNTER);
 		long least = VARIANT | (this.random.nextLong() >>> 2);

@@ -6,8 +6,9 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /**
- * Identifies a database on a running server. A stored id could not: a database that is
- * created from a template, a dump or a snapshot would inherit it.
+ * Identifies a database on a running server. An id stored in the database would not do,
+ * because a database that is created from a template, a dump or a snapshot would inherit
+ * that id.
  *
  * @param name the name of the database
  * @param serverStart when its server started, in microseconds
@@ -28,7 +29,7 @@ public record DatabaseId(String name, long serverStart, boolean standby) {
 	}
 
 	/**
-	 * Read the number that a server shares with its standbys.
+	 * Read the server's system identifier, which its standbys share.
 	 */
 	static long cluster(Connection connection) throws SQLException {
 		try (Statement statement = connection.createStatement();

@@ -18,16 +18,16 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 public record Settings(Map<String, String> values) {
 
 	/**
-	 * Keeps PostgreSQL from compiling statements to machine code. It does so by their
-	 * estimated cost, which is huge for a recursive query, and then takes seconds for a
-	 * handful of rows. Also keeps it from scanning a table for each job, which looks
-	 * cheap if nearly all links or children belong to one job.
+	 * Turns off JIT compilation and sequential scans. PostgreSQL compiles a statement if
+	 * its estimated cost is high, as for any recursive query, and then spends seconds on
+	 * a handful of rows. It would also scan a table once per job, which looks cheap if
+	 * nearly all links or children belong to one job.
 	 */
 	public static final Settings FOR_MANY_JOBS = new Settings(Map.of("jit", "off", "enable_seqscan", "off"));
 
 	/**
-	 * Plans statements as on the worker's connections, where planning would cost more
-	 * than changing a job.
+	 * The planner settings of the worker's connections. They force generic plans, because
+	 * planning would cost more than changing a job.
 	 */
 	public static final Settings LIKE_WORKER = new Settings(Map.of("jit", "off", "plan_cache_mode",
 			"force_generic_plan", "enable_seqscan", "off", "enable_bitmapscan", "off"));

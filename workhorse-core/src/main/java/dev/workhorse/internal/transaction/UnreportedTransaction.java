@@ -12,9 +12,10 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * A transaction whose manager lacks Workhorse's listener, found at the first call in it.
- * The thread's flags and callbacks may belong to another manager. They count only if no
- * other resource is bound to the thread, or if the connection confirms them.
+ * A transaction whose manager lacks Workhorse's listener, and which is therefore
+ * discovered at the first call inside it. The thread's transaction flags and callbacks
+ * may belong to another manager. They are trusted only if no other resource is bound to
+ * the thread, or if the connection's state confirms them.
  */
 final class UnreportedTransaction extends Transaction {
 
@@ -39,8 +40,8 @@ final class UnreportedTransaction extends Transaction {
 	/**
 	 * Find the transaction on a bound connection.
 	 * @param outcomeUnknown called if calls join a transaction whose end cannot be seen
-	 * @return {@code null} if the connection was merely used during a transaction on
-	 * another resource, which binds it as well
+	 * @return the transaction, or {@code null} if the connection is bound only because it
+	 * was used during a transaction on another resource
 	 */
 	static @Nullable Transaction find(DataSource dataSource, BoundConnection connection, Runnable outcomeUnknown) {
 		if (isMerelyUsed(dataSource, connection.holder())) {
@@ -61,13 +62,15 @@ final class UnreportedTransaction extends Transaction {
 	}
 
 	private static boolean isMerelyUsed(Object key, Object resource) {
-		// JPA binds the connection of its transaction without either mark
+		// A connection that is merely used is synchronized, but has no JDBC transaction.
+		// JPA binds its transaction's connection with neither flag set.
 		return key instanceof DataSource dataSource && resource instanceof ConnectionHolder holder
 				&& holder.isSynchronizedWithTransaction() && !new JdbcProbe(dataSource).seesTransaction();
 	}
 
 	private boolean hasEnded() {
-		// Spring removes the synchronizations before it calls afterCompletion
+		// Spring clears the synchronizations before it calls afterCompletion, which
+		// identifies that phase.
 		boolean afterCompletion = TransactionSynchronizationManager.isActualTransactionActive()
 				&& !TransactionSynchronizationManager.isSynchronizationActive();
 		return (afterCompletion) ? this.alone || !this.connection.hasWrites()
@@ -80,7 +83,7 @@ final class UnreportedTransaction extends Transaction {
 			.stream()
 			.filter((bound) -> !isMerelyUsed(bound.getKey(), bound.getValue()))
 			.count();
-		// JPA binds its EntityManager, too
+		// A JPA transaction binds two resources: its connection and its EntityManager.
 		return TransactionSynchronizationManager.isActualTransactionActive()
 				&& resources <= (connection.holder().isSynchronizedWithTransaction() ? 1 : 2);
 	}
@@ -112,7 +115,8 @@ final class UnreportedTransaction extends Transaction {
 	public void afterCompletion(int status) {
 		try {
 			if (isOpen() && status == STATUS_COMMITTED && this.alone) {
-				// found during afterCommit, so nobody else will commit the calls
+				// The transaction was discovered during afterCommit, so nothing else will
+				// commit the writes of Workhorse's calls.
 				beforeCompletion();
 				this.connection.commitAfterEnd();
 				end(true);
@@ -128,7 +132,8 @@ final class UnreportedTransaction extends Transaction {
 	}
 
 	/**
-	 * Reads the mark of a JDBC transaction, which only transaction managers can see.
+	 * Checks whether a JDBC transaction is active on a {@code DataSource}. Spring exposes
+	 * that flag only to subclasses of its transaction manager.
 	 */
 	private static final class JdbcProbe extends DataSourceTransactionManager {
 

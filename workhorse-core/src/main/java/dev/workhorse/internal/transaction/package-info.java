@@ -1,5 +1,6 @@
 /**
- * Runs a call in the transaction that the caller has on the job database, or in its own.
+ * Runs a call in the caller's transaction on the job database, or in a separate
+ * transaction if the caller has none.
  */
 @NullMarked
 package dev.workhorse.internal.transaction;

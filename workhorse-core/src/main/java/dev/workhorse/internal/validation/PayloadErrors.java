@@ -11,12 +11,15 @@ import org.springframework.validation.FieldError;
 import org.springframework.validation.ObjectError;
 
 /**
- * Collects the violations of a payload or answer, in time that is linear in their number.
+ * Collects the validation errors of a job's or signal's payload. Unlike Spring's default,
+ * it takes time that is linear in the number of errors.
  */
 @SuppressWarnings("serial")
 public final class PayloadErrors extends BeanPropertyBindingResult {
 
-	/** Begins the message of a violation that is only counted. */
+	/**
+	 * A message prefix for violations that are counted but not stored.
+	 */
 	public static final String UNDESCRIBED = "\0";
 
 	private final Map<String, FieldError> firstOfField = new HashMap<>();
@@ -49,13 +52,15 @@ public final class PayloadErrors extends BeanPropertyBindingResult {
 		return getErrorCount() > 0;
 	}
 
-	// Spring asks this for each violation, and would search all earlier ones.
+	// Spring calls this method for each violation, and its own implementation searches
+	// all earlier errors.
 	@Override
 	public @Nullable FieldError getFieldError(String field) {
 		return (field.endsWith("*")) ? super.getFieldError(field) : this.firstOfField.get(fixedField(field));
 	}
 
-	// Spring reads each rejected value through getters, which a class need not have.
+	// Spring reads each rejected value through a getter, which a payload class need not
+	// have.
 	@Override
 	protected @Nullable Object getActualFieldValue(String field) {
 		try {

@@ -16,8 +16,9 @@ import org.springframework.validation.FieldError;
 import org.springframework.validation.ObjectError;
 
 /**
- * The violations of a payload or answer. If it is an array, collection, map or optional,
- * they include those of its elements, because it has no member to put {@code @Valid} on.
+ * Validates a job's or signal's payload and collects the violations. The elements of an
+ * array, collection, map or optional are validated too, because such a payload has no
+ * member to annotate with {@code @Valid}.
  */
 public final class Violations {
 
@@ -46,7 +47,7 @@ public final class Violations {
 	}
 
 	private void visit(@Nullable Object value, String path, boolean root) {
-		// The classes of the JDK have no constraints.
+		// Skip nested JDK classes, because they have no constraints.
 		if (value != null && (root || !value.getClass().getName().startsWith("java."))
 				&& this.supported.test(value.getClass())) {
 			validate(value, path);

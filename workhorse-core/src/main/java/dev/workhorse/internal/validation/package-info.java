@@ -1,5 +1,6 @@
 /**
- * Collects the violations of payloads and answers, for the core and the starter alike.
+ * Collects the validation errors of job and signal payloads. Both the core and the
+ * starter use this package.
  */
 @NullMarked
 package dev.workhorse.internal.validation;

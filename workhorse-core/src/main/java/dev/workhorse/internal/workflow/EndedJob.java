@@ -22,7 +22,8 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  *
  * @param jobId the job
  * @param state how it ended, {@code null} if it does not exist
- * @param newerId the job that now stands for it
+ * @param newerId the job that superseded or redrove this job, which the caller should
+ * wait for instead
  * @param result its result as JSON text
  * @param errorType the type of its error
  * @param errorMessage the message of its error, or why it was cancelled

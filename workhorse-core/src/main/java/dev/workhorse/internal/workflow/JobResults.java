@@ -47,7 +47,8 @@ public final class JobResults {
 		CompletableFuture<EndedJob> ended = this.awaited.register(jobId);
 		EndedJob job = null;
 		try {
-			// A job that has already ended is found however short the timeout is.
+			// Read once on the caller's thread, so that a job that has already ended is
+			// found however short the timeout is.
 			job = readNow(jobId);
 			if (job == null) {
 				job = ended.get(start + timeout.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
@@ -93,7 +94,8 @@ public final class JobResults {
 		long start = System.nanoTime();
 		CompletableFuture<EndedJob> ended = this.awaited.register(jobId)
 			.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
-		// Asynchronous, so that the caller's stages cannot block the poller.
+		// Complete on another thread, so that the caller's dependent stages cannot block
+		// the polling loop.
 		CompletableFuture<@Nullable T> result = ended.<@Nullable T>handleAsync((job, failure) -> {
 			if (failure instanceof TimeoutException) {
 				throw new AwaitTimeoutException(jobId, timeout);

@@ -30,7 +30,7 @@ import dev.workhorse.workflow.Workflows;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The workflows of one job store. Passes each call to the part that implements it.
+ * Implements {@link Workflows} for one job store by delegating each call.
  */
 public final class PostgresWorkflows implements Workflows {
 
@@ -134,10 +134,10 @@ public final class PostgresWorkflows implements Workflows {
 	}
 
 	/**
-	 * The parts that change groups.
+	 * The collaborators that create and cancel groups.
 	 *
-	 * @param queue accepts them
-	 * @param cancellation cancels their members
+	 * @param queue accepts groups
+	 * @param cancellation cancels the members of groups
 	 */
 	public record Groups(PostgresQueue queue, BulkEngine cancellation) {
 	}

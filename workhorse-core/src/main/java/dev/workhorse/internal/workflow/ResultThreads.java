@@ -10,26 +10,33 @@ import java.util.concurrent.TimeUnit;
 import dev.workhorse.internal.loop.SharedThreads;
 
 /**
- * The threads that complete the futures of {@code awaitAsync} and run the stages of their
- * callers. {@code CompletableFuture} by itself starts a thread for each on a machine with
- * two processors. It is a fork-join pool, which replaces a thread that joins another
- * future, so stages that wait for further results cannot deadlock.
+ * The thread pool that completes the futures of {@code awaitAsync} and runs the callers'
+ * dependent stages. On a machine with two processors, the default executor of
+ * {@code CompletableFuture} would start a thread for each future. A fork-join pool adds a
+ * thread when one blocks in {@code join}, so stages that wait for further results cannot
+ * deadlock.
  */
 final class ResultThreads {
 
 	private static final int PARALLELISM = 16;
 
-	/** Beyond this, a {@code join} throws, as it does in the common pool. */
+	/**
+	 * The max number of threads. Beyond it, a {@code join} throws, as it does in the
+	 * common pool.
+	 */
 	private static final int MAX_THREADS = PARALLELISM + 256;
 
-	/** Has no threads while it is idle, and so needs no shutdown. */
+	/**
+	 * The pool. Its threads end when they are idle, so it needs no shutdown.
+	 */
 	static final Executor EXECUTOR = new ForkJoinPool(PARALLELISM, ResultThreads::newThread, null, true, 0, MAX_THREADS,
 			1, null, 5, TimeUnit.SECONDS);
 
 	private ResultThreads() {
 	}
 
-	// A worker inherits the thread-locals of its creator, so it gets one that has none.
+	// A new thread inherits the thread-locals of its creator, so create each pool thread
+	// from a helper thread that has none.
 	private static ForkJoinWorkerThread newThread(ForkJoinPool pool) {
 		FutureTask<Worker> created = new FutureTask<>(() -> new Worker(pool));
 		SharedThreads.newThread("results", created).start();

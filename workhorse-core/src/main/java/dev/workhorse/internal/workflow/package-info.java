@@ -1,7 +1,8 @@
 /**
- * Implements waiting for results, and signals.
+ * Implements waiting for job results and sending signals.
  * <p>
- * A signal is an event named after its job, which no node dispatches or prunes.
+ * A signal is stored as an event whose name contains the id of its job. Nodes neither
+ * dispatch nor prune these events.
  */
 @NullMarked
 package dev.workhorse.internal.workflow;

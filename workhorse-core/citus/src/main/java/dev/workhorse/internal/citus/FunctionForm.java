@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Sends the statements of a distributed store as calls, and those of any other store
- * unchanged. The first statement finds out which applies, because a store can be used
- * before its node starts.
+ * Sends the statements of a distributed store as function calls, and those of any other
+ * store unchanged. The kind of store is detected at the first statement, because a store
+ * can be used before its node starts.
  */
 final class FunctionForm implements StatementForm {
 
@@ -32,7 +32,8 @@ final class FunctionForm implements StatementForm {
 		if (form == null) {
 			SchemaFunctions functions = new SchemaFunctions(jdbc, this.schema);
 			if (functions.isEmpty()) {
-				// the store does not exist yet, and may be created either way
+				// The store does not exist yet and may still be created as distributed,
+				// so do not cache this decision.
 				return statement.inSchema(this.schema);
 			}
 			form = Distribution.isDistributed(jdbc, this.schema) ? calls(functions.writers())
@@ -47,7 +48,8 @@ final class FunctionForm implements StatementForm {
 		return (statement, jdbc) -> {
 			SqlStatement call = calls.get(statement);
 			if (call == null) {
-				// outside the map's lock, since this may wait for a connection
+				// Not computeIfAbsent, because describing the statement may wait for a
+				// connection and must not hold the map's lock.
 				call = StatementFunction.of(statement, jdbc, this.schema)
 					.call(this.schema, writers.matcher(statement.text()).find());
 				calls.put(statement, call);

@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import org.springframework.util.DigestUtils;
 
 /**
- * A function that this module creates. Its source ends with a hash by which a node sees
- * whether it is current.
+ * A SQL function that this module creates. Its source ends with a hash, from which a node
+ * can tell whether the installed function is current.
  *
  * @param header the name, parameters, result and attributes
  * @param body the source

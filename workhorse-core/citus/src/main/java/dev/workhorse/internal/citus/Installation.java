@@ -14,8 +14,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowCallbackHandler;
 
 /**
- * Compares a distributed store with what this release needs. It must run in a
- * transaction.
+ * Finds and applies the changes that a distributed store needs for this release, such as
+ * missing functions and triggers. Must run in a transaction.
  */
 final class Installation {
 
@@ -39,7 +39,11 @@ final class Installation {
 			and not exists (select from pg_dist_object where classid = to_regclass('pg_proc') and objid = pg_proc.oid)
 			""";
 
-	/** Citus sends a function with its grants, but does not revoke the default one. */
+	/**
+	 * Builds the {@code revoke} statements for {@code security definer} functions. Citus
+	 * copies a function to the data nodes with its grants, but does not revoke the
+	 * default grant to {@code public}.
+	 */
 	private static final String FIND_REVOCATIONS = """
 			select format('revoke execute on function %s from public', cast(oid as regprocedure))
 			from pg_proc
@@ -76,12 +80,14 @@ final class Installation {
 	private Installation(JdbcTemplate jdbc, String schema) {
 		this.jdbc = jdbc;
 		this.schema = schema;
-		this.installed = new HashSet<>(jdbc.queryForList(FIND_HASHES, String.class, GeneratedFunction.HASH_PREFIX, schema));
+		this.installed = new HashSet<>(
+				jdbc.queryForList(FIND_HASHES, String.class, GeneratedFunction.HASH_PREFIX, schema));
 	}
 
 	/**
-	 * Allow triggers, functions that name tables of another node, and a mix of both in
-	 * one transaction.
+	 * Configure the current transaction so that Citus allows triggers on distributed
+	 * tables, functions that refer to another node's tables, and both kinds of change
+	 * together.
 	 */
 	static void allowChanges(JdbcTemplate jdbc) {
 		jdbc.execute("set local citus.enable_unsafe_triggers = on; set local check_function_bodies = off; "
@@ -89,7 +95,7 @@ final class Installation {
 	}
 
 	/**
-	 * Make the pending changes, one node at a time, and return their number.
+	 * Apply the pending changes under an advisory lock, and return their number.
 	 */
 	static int apply(JdbcTemplate jdbc, String schema) {
 		lock(jdbc, schema);
@@ -111,17 +117,20 @@ final class Installation {
 		Map<String, String> shards = byName(FIND_SHARDS);
 		List<String> localFunctions = this.jdbc.queryForList(FIND_LOCAL_FUNCTIONS, String.class, this.schema,
 				this.ownNames);
-		// so that the catalog prints every name with its schema
+		// Restrict the search path, so that PostgreSQL prints every name in a definition
+		// with its schema.
 		this.jdbc.execute("set local search_path = pg_catalog");
 		SchemaFunctions functions = new SchemaFunctions(this.jdbc, this.schema);
 		ShardNames names = new ShardNames(this.schema, shards, byName(FIND_VIEWS), functions);
 		ShardFunctions writer = new ShardFunctions(names);
 		for (SchemaFunctions.Stored function : functions.all()) {
 			if (localFunctions.contains(function.name())) {
-				// Citus could not send it to the nodes when it was created
+				// Create the function again, because Citus could not copy it to the data
+				// nodes when it was first created.
 				this.changes.add(function.definition());
 			}
-			// No statement calls such a function, and anybody could call its copy.
+			// Skip "security definer" functions: shards do not need them, and everyone
+			// could execute a copy.
 			if (names.isCopied(function.name()) && !function.runsAsOwner()) {
 				require(function.trigger() ? writer.adaptTrigger(function) : writer.copy(function));
 			}
@@ -158,7 +167,9 @@ final class Installation {
 		}, ShardNames.PREFIX, this.schema, this.ownNames);
 	}
 
-	// Liquibase's table has no key. In a shared schema it is the application's.
+	// Citus needs a replica identity to move a table, and Liquibase's table has no
+	// primary key. In a shared schema the table belongs to the application, so it is left
+	// alone.
 	private void requireMovableChangelog() {
 		String table = SchemaName.inSql(this.schema) + ".databasechangelog";
 		if (isTrue(LACKS_REPLICA_IDENTITY + " and has_table_privilege(to_regclass(?), 'select')", table, table)

@@ -14,16 +14,18 @@ import dev.workhorse.internal.sql.SqlText;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * The functions that migrations have created in a store, and which of them call which.
+ * Reads the functions that migrations have created in a store, and finds out which of
+ * them call which.
  */
 final class SchemaFunctions {
 
 	static final List<String> OWN_NAMES = SharedSchema.reservedNames();
 
 	/**
-	 * Writes and locks, which a move must not leave behind. A setting is neither, and
-	 * reads change settings in read-only transactions. Nor is a session's lock, with
-	 * which end_transactions only probes a mark.
+	 * Matches SQL that writes or locks, and so must not run on a shard that is being
+	 * moved. Changing a setting does not count, because reads do that in read-only
+	 * transactions. Neither does a session-level lock, which {@code end_transactions}
+	 * only uses to probe an advisory-lock tag.
 	 */
 	private static final String WRITES = "\\b(insert|update|delete|merge|share|pg_\\w*advisory_xact_\\w+)\\b";
 
@@ -53,17 +55,19 @@ final class SchemaFunctions {
 	}
 
 	/**
-	 * Return a pattern that is found in SQL that writes, directly or through a function.
+	 * Return a pattern that matches SQL that writes or locks, directly or through a
+	 * function.
 	 */
 	Pattern writers() {
 		return Pattern.compile(WRITES + "|" + callsOf(containingOrCalling(WRITES)));
 	}
 
 	/**
-	 * Name the functions that contain a pattern, and their direct and indirect callers.
+	 * Return the names of the functions whose code contains a pattern, and of their
+	 * direct and indirect callers.
 	 */
 	Set<String> containingOrCalling(String regex) {
-		// overloads share a name
+		// Overloaded functions share a name, so concatenate their code.
 		Map<String, String> code = this.functions.stream()
 			.collect(Collectors.toMap(Stored::name, (function) -> SqlText.withoutComments(function.definition()),
 					(first, second) -> first + "\n" + second));

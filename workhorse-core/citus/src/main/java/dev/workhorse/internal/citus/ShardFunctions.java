@@ -1,7 +1,8 @@
 package dev.workhorse.internal.citus;
 
 /**
- * Writes the functions that statements need on a shard, besides their own.
+ * Generates the helper functions that statements need on a shard: copies of stored
+ * functions, trigger functions, and the function that terminates sessions.
  */
 final class ShardFunctions {
 
@@ -16,8 +17,9 @@ final class ShardFunctions {
 	}
 
 	/**
-	 * Copy a function of the schema. The copy's name has no version, so a migration
-	 * reaches running nodes as it does without Citus.
+	 * Generate a copy of a stored function that uses the shard tables. The copy's name
+	 * has no version, so a migration takes effect on running nodes as it does without
+	 * Citus.
 	 */
 	GeneratedFunction copy(SchemaFunctions.Stored function) {
 		String header = header(function);
@@ -28,8 +30,8 @@ final class ShardFunctions {
 	}
 
 	/**
-	 * Change a trigger's function in place. It keeps its source for tables that are no
-	 * shards, such as those of a restored dump.
+	 * Rewrite a trigger function in place so that it works on shards. The original source
+	 * is kept for tables that are not shards, such as those of a restored dump.
 	 */
 	GeneratedFunction adaptTrigger(SchemaFunctions.Stored function) {
 		String source = function.body();
@@ -47,8 +49,9 @@ final class ShardFunctions {
 	}
 
 	/**
-	 * Fill an identity column, which has no default on a shard. The clock comes first
-	 * because ids order rows, and each node has its own range of the sequence.
+	 * Generate a trigger function that fills an identity column, which has no default on
+	 * a shard. The value starts with the clock, because ids order the rows and each node
+	 * has its own range of the sequence.
 	 */
 	GeneratedFunction fillIdentity(String name, String column, String sequence) {
 		return new GeneratedFunction(
@@ -63,8 +66,9 @@ final class ShardFunctions {
 	}
 
 	/**
-	 * End a session on the data node, and the client's session that it works for. That
-	 * one would keep its locks on other nodes, and block moves.
+	 * Generate a function that terminates a session on the data node, and also the
+	 * client's session on whose behalf it runs. The client's session would otherwise keep
+	 * its locks on other nodes and block shard moves.
 	 */
 	GeneratedFunction terminate() {
 		return new GeneratedFunction(

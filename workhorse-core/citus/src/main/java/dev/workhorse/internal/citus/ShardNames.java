@@ -11,18 +11,23 @@ import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlText;
 
 /**
- * Rewrites Workhorse's SQL for the node that has a store: tables become shards, views
- * become subqueries, and functions that use either become their copies. It is no parser,
- * and relies on every name being written with its schema.
+ * Rewrites Workhorse's SQL to run on the data node of a store. Tables become their
+ * shards, views become subqueries, and functions that use either become their generated
+ * copies. This class does not parse SQL, and relies on every name being qualified with
+ * its schema.
  */
 final class ShardNames {
 
-	/** Starts the name of everything that this module creates. */
+	/**
+	 * The name prefix of all database objects that this module creates.
+	 */
 	static final String PREFIX = "whc_";
 
 	static final String TERMINATE = "pg_terminate_backend";
 
-	/** Matches after a table if an alias follows. */
+	/**
+	 * Matches the text after a table name if that text is an alias instead of a keyword.
+	 */
 	private static final Pattern ALIAS = Pattern
 		.compile("\\s+(?!(where|set|on|using|join|cross|left|right|full|inner|natural|"
 				+ "group|having|window|order|limit|offset|fetch|for|union|intersect|except|returning|tablesample|select|"
@@ -37,7 +42,7 @@ final class ShardNames {
 	private final Set<String> copied;
 
 	/**
-	 * Create the names of a store.
+	 * Create a rewriter for one store.
 	 * @param shards the qualified name of each table's shard
 	 * @param views the query of each view
 	 */
@@ -45,7 +50,8 @@ final class ShardNames {
 		this.prefix = SchemaName.inSql(schema) + ".";
 		this.shards = shards;
 		this.views = views;
-		this.copied = functions.containingOrCalling(String.join("|", anyOf(shards.keySet()), anyOf(views.keySet()), TERMINATE));
+		this.copied = functions
+			.containingOrCalling(String.join("|", anyOf(shards.keySet()), anyOf(views.keySet()), TERMINATE));
 	}
 
 	private String anyOf(Set<String> relations) {
@@ -61,8 +67,9 @@ final class ShardNames {
 	}
 
 	/**
-	 * Let parameters that take a table's row take that of its shard, whose type exists on
-	 * one node only.
+	 * Make parameters of a table's row type polymorphic, so that they accept rows of the
+	 * shard. The shard's own row type cannot be named, because it exists on one node
+	 * only.
 	 */
 	String inParameters(String parameters) {
 		return parameters.replaceAll(anyOf(this.shards.keySet()), "anyelement").replace("anyelement[]", "anyarray");
@@ -86,8 +93,8 @@ final class ShardNames {
 			boolean relation = this.shards.containsKey(name) || this.views.containsKey(name);
 			boolean needsAlias = relation && precedingKeyword != null
 					&& !ALIAS.matcher(sql).region(match.end(), sql.length()).lookingAt();
-			return Matcher
-				.quoteReplacement(Objects.toString(precedingKeyword, "") + replace(name) + (needsAlias ? " as " + name : ""));
+			return Matcher.quoteReplacement(
+					Objects.toString(precedingKeyword, "") + replace(name) + (needsAlias ? " as " + name : ""));
 		});
 	}
 

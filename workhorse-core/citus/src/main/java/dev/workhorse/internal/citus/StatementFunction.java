@@ -24,27 +24,39 @@ import org.springframework.jdbc.core.PreparedStatementCallback;
 import org.springframework.util.DigestUtils;
 
 /**
- * One statement as a function, with the types that PostgreSQL infers for it. The name
- * contains a hash of the statement, so that two releases can run at once.
+ * Wraps one SQL statement in a function, with the parameter and result types that
+ * PostgreSQL infers. The function's name contains a hash of the statement, so that two
+ * releases can run at once.
  */
 final class StatementFunction {
 
-	/** The types are the same in every store. */
+	/**
+	 * Caches the described statements for all stores, because their types are the same in
+	 * every store.
+	 */
 	private static final Map<String, StatementFunction> DESCRIBED = new ConcurrentHashMap<>();
 
-	/** The settings of the worker's connections do not reach the data node. */
+	/**
+	 * The worker's planner settings. They are set on the function, because a connection's
+	 * settings do not reach the data node.
+	 */
 	private static final String WORKER_SETTINGS = "set enable_seqscan = off set enable_bitmapscan = off "
 			+ "set jit = off set plan_cache_mode = force_generic_plan";
 
 	private static final Pattern WORKER_PATH = Pattern.compile("/(worker|maintenance|recurring)/");
 
-	/** For types that the driver reports, but that no result column can have. */
+	/**
+	 * Replacements for type names that the driver reports, but that a function's result
+	 * column cannot have.
+	 */
 	private static final Map<String, String> SUBSTITUTES = Map.of("bigserial", "int8", "serial", "int4", "void",
 			"text");
 
 	private final SqlStatement statement;
 
-	/** One for each question mark. */
+	/**
+	 * The name and type of each question mark in the statement, in order.
+	 */
 	private final List<Typed> placeholders = new ArrayList<>();
 
 	private final List<Typed> parameters;
@@ -63,8 +75,9 @@ final class StatementFunction {
 	}
 
 	/**
-	 * Add the placeholders of a step, and take its columns as the result.
-	 * @return whether it returns rows
+	 * Record the parameter types of one step, and use its columns as the function's
+	 * result.
+	 * @return whether the step returns rows
 	 */
 	private boolean describe(SqlStatement step, PreparedStatement prepared) throws SQLException {
 		ParameterMetaData types = prepared.getParameterMetaData();
@@ -87,7 +100,8 @@ final class StatementFunction {
 	}
 
 	/**
-	 * Describe a statement, without running it.
+	 * Ask PostgreSQL for the parameter and result types of a statement, without running
+	 * it.
 	 */
 	static StatementFunction of(SqlStatement statement, JdbcTemplate jdbc, String schema) {
 		String key = statement.path() + statement.text();
@@ -119,12 +133,14 @@ final class StatementFunction {
 			.matcher(this.statement.text())
 			.replaceAll((placeholder) -> "\\$" + (this.parameters.indexOf(next.next()) + 2))));
 		String sql = steps.get(steps.size() - 1);
-		// As calls of their own, Citus could commit these before the last step.
+		// Run the locking steps inside the same function. As separate calls, Citus could
+		// commit them before the last step.
 		String locks = steps.subList(0, steps.size() - 1)
 			.stream()
 			.map((step) -> "declare step record; begin for step in\n" + step + "\nloop end loop; end;\n")
 			.collect(Collectors.joining());
-		// unlike "return query", a loop converts a domain to its base type
+		// Use a loop instead of "return query", because only a loop converts a domain to
+		// its base type.
 		String run = this.returnsRows
 				? "for %s in\n%s\nloop return next; end loop;".formatted(eachColumn((column) -> ""), sql)
 				: sql + ";\nget diagnostics out_0 = row_count; return next;";
@@ -134,10 +150,11 @@ final class StatementFunction {
 	}
 
 	/**
-	 * Write the query that Citus sends to the store's node. Counting a table leads it
-	 * there, and passing the count keeps the coordinator from calling the function
-	 * itself. Citus cannot see that the function writes: the empty delete makes the call
-	 * wait for a move and take part in two-phase commit.
+	 * Build the query that calls this function on the store's data node. Counting the
+	 * rows of a distributed table makes Citus route the query to that node, and passing
+	 * the count as an argument keeps the coordinator from calling the function itself.
+	 * Citus cannot see that the function writes, so a delete that matches no row makes
+	 * the call wait for a shard move and take part in two-phase commit.
 	 */
 	SqlStatement call(String schema, boolean writes) {
 		String arguments = this.parameters.stream()

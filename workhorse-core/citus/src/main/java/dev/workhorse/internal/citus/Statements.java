@@ -13,7 +13,7 @@ import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
 /**
- * All statements in the core's jar, and the probe.
+ * Lists all SQL statements in the core's jar, and this module's probe statement.
  */
 final class Statements {
 

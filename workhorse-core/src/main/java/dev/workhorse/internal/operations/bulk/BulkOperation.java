@@ -8,46 +8,54 @@ import dev.workhorse.internal.transaction.Session;
 import dev.workhorse.operations.Audit;
 
 /**
- * Applies one kind of bulk action to a slice of jobs. {@code bulk_action_applies} says
- * which jobs are eligible, and {@link BulkEngine} does the rest.
+ * Applies one kind of bulk action to a slice of jobs. The SQL function
+ * {@code bulk_action_applies} decides which jobs are eligible, and {@link BulkEngine}
+ * selects, orders and locks them.
  */
 interface BulkOperation {
 
 	Effect effect();
 
 	/**
-	 * Change the eligible jobs of a slice. They are locked, unless the effect
-	 * {@linkplain Effect#locksRelatives locks relatives}.
+	 * Change the eligible jobs of a slice. The caller has locked them, unless the
+	 * operation {@linkplain Effect#locksRelatives locks its jobs itself}.
 	 */
 	Changes apply(Session session, Slice slice);
 
 	/**
-	 * List the dead letters that change together with the given ones, which it may
-	 * include.
+	 * List the other dead letters that this operation changes together with the given
+	 * ones. The result may include the given ones.
 	 */
 	default List<UUID> relatives(SchemaJdbc jdbc, List<UUID> jobIds) {
 		return List.of();
 	}
 
 	/**
-	 * Decides which jobs an operation reads, in which order it takes them, and how it
-	 * locks them.
+	 * The category of an operation, which determines the jobs that it reads, their order,
+	 * and how they are locked.
 	 */
 	enum Effect {
 
-		/** Changes live jobs, in the order of their queue. */
+		/**
+		 * Changes live jobs without ending them, in the order of their queue.
+		 */
 		MOVES,
 
 		/** Ends live jobs, each before the jobs that it waits for. */
 		ENDS,
 
-		/** Like {@link #ENDS}, and deletes their rows. */
+		/**
+		 * Ends live jobs like {@link #ENDS}, and also deletes their rows.
+		 */
 		DELETES,
 
 		/** Changes dead letters, oldest first, and each after its prerequisites. */
 		RECOVERS,
 
-		/** Like {@link #ENDS}, and reaches finished jobs too. */
+		/**
+		 * Ends live jobs like {@link #ENDS}, and erases the data of live and finished
+		 * jobs.
+		 */
 		ERASES;
 
 		boolean removes() {
@@ -65,7 +73,7 @@ interface BulkOperation {
 	}
 
 	/**
-	 * The next jobs of an action.
+	 * The jobs that a bulk action changes in one transaction.
 	 *
 	 * @param action the action
 	 * @param jobs the jobs that are still eligible, in order
@@ -84,15 +92,16 @@ interface BulkOperation {
 	 * A selected job.
 	 *
 	 * @param id the job
-	 * @param rank orders it among all selected jobs as their queue does
+	 * @param rank the job's position in queue order among all selected jobs
 	 */
 	record RankedJob(UUID id, long rank) {
 	}
 
 	/**
-	 * The outcome of a slice.
+	 * The result of applying an action to one slice.
 	 *
-	 * @param applied how many of its jobs count as applied, now or with a relative
+	 * @param applied how many jobs of the slice count as applied, including those changed
+	 * earlier together with a relative
 	 * @param changed the number for methods such as {@code purge} to return
 	 * @param askedToStop how many of the applied jobs keep running for now
 	 * @param announcement wakes the workers after the commit

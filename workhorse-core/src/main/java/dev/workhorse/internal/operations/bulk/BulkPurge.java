@@ -8,8 +8,9 @@ import dev.workhorse.internal.transaction.Session;
 import dev.workhorse.internal.wakeup.WakeUps;
 
 /**
- * Removes jobs that are not running. A job that is claimed ahead is removed by its node,
- * unless its handler has begun, so it does not count as removed here.
+ * Removes jobs that are not running. A job that a node has claimed ahead, before a
+ * handler is free, is removed by that node unless its handler has begun. Such a job does
+ * not count as removed here.
  *
  * @param wakeUps notifies the workers
  */

@@ -6,7 +6,9 @@ package dev.workhorse.internal.operations.bulk;
  */
 public final class BulkSlices {
 
-	/** The size that applications get. */
+	/**
+	 * The slice size outside of tests.
+	 */
 	public static final int DEFAULT_SIZE = 200;
 
 	private static volatile int size = DEFAULT_SIZE;

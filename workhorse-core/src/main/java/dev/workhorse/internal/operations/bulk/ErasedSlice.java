@@ -14,9 +14,10 @@ import dev.workhorse.internal.sql.SqlValues;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The next jobs of an erasure. If another person's request has replaced one since the
- * count, its relatives take its place. A job that was removed stays among them, because
- * it leads to its relatives.
+ * The jobs that an erasure handles in one transaction. A job that was replaced since the
+ * preview by a request that no longer matches is dropped, and the relatives of its
+ * earlier request are erased instead. A removed job stays in the slice, because its id
+ * still leads to its relatives.
  */
 final class ErasedSlice {
 
@@ -39,7 +40,8 @@ final class ErasedSlice {
 	}
 
 	/**
-	 * Check the jobs, and return those that are left and the heirs of the others.
+	 * Check the jobs against the erasure's criteria again. Return the jobs that still
+	 * match, and the remaining relatives of the others.
 	 */
 	List<UUID> stillMatching() {
 		List<Changed> changed = this.jdbc.query(CHECK_ERASED_JOBS,
@@ -61,7 +63,7 @@ final class ErasedSlice {
 	}
 
 	/**
-	 * Count the jobs that were stored and matching at the last check.
+	 * Count the jobs that still existed and matched at the last check.
 	 */
 	int applied() {
 		return this.jobIds.size() - this.removed;

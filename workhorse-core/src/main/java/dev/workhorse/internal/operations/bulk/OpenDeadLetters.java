@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Finds the dead letters of a filter that nobody has dismissed, redriven or replaced.
+ * Finds the dead letters that match a filter and have not been dismissed, redriven or
+ * replaced.
  */
 final class OpenDeadLetters {
 
@@ -22,7 +23,10 @@ final class OpenDeadLetters {
 		.load(OpenDeadLetters.class, "list-open-letters.sql")
 		.plannedAnew();
 
-	/** Large, because every page reads all matching dead letters. */
+	/**
+	 * The page size, in slices. Pages are large, because the query for each page reads
+	 * all matching dead letters.
+	 */
 	private static final int SLICES_PER_PAGE = 250;
 
 	private final CallerTransaction transaction;
@@ -33,13 +37,15 @@ final class OpenDeadLetters {
 
 	/**
 	 * Select dead letters for an action.
-	 * @param retryRequest the digest of a request whose earlier retries are left out
+	 * @param retryRequest the digest of a retry's request id; dead letters that this
+	 * request has already retried are left out
 	 */
 	JobSource matching(DeadLetterFilter filter, BulkAction.Kind kind, @Nullable String retryRequest) {
 		return (pages) -> {
 			int pageSize = SLICES_PER_PAGE * BulkSlices.size();
 			MapSqlParameterSource values = DeadLetters.filtered(new MapSqlParameterSource("max_rows", pageSize), filter)
-				// A parent that starts over starts all its children again.
+				// Leave descendants out of a redrive, because a redriven parent starts
+				// all its children again.
 				.addValue("without_descendants", kind == BulkAction.Kind.REDRIVE)
 				.addValue("request", retryRequest, Types.VARCHAR)
 				.addValue("after_id", new UUID(0, 0));

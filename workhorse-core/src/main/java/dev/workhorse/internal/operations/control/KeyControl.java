@@ -13,7 +13,8 @@ import dev.workhorse.operations.Audit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Releases keys.
+ * Releases a key for an operator, so that the next request with that key creates a new
+ * job.
  */
 public final class KeyControl {
 
@@ -29,7 +30,7 @@ public final class KeyControl {
 	}
 
 	/**
-	 * Release a key. Pass either its job or the key itself.
+	 * Release a key. Pass either the job that owns the key, or the key itself.
 	 */
 	public boolean release(@Nullable UUID jobId, @Nullable EnqueueKey key, Audit audit) {
 		byte[] hash = (key != null) ? this.hasher.digest(KeySpace.ENQUEUE, key).bytes() : null;

@@ -15,7 +15,8 @@ import dev.workhorse.operations.LingeringHandler;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Lists lingering handlers and releases them, so that limits no longer count them.
+ * Lists lingering handlers, which still run although their attempt has ended. Releasing
+ * one stops it from counting against concurrency limits.
  */
 public final class LingeringHandlerControl {
 

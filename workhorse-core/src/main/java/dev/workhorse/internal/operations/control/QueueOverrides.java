@@ -27,7 +27,8 @@ import dev.workhorse.operations.QueueTuning;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Reads and changes the overrides of queue limits. Nodes read them with each poll.
+ * Reads and changes the queue limits that operators have overridden. Nodes pick up a
+ * change at their next poll.
  */
 public final class QueueOverrides {
 

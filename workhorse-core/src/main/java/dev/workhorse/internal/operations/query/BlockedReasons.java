@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Finds out what keeps jobs from running, in at most three statements for any set.
+ * Finds the reasons why jobs are not running, such as a pause or a reached limit. It
+ * needs at most three statements for any set of jobs.
  */
 public final class BlockedReasons {
 

@@ -65,7 +65,8 @@ public final class DeadLetters {
 	}
 
 	/**
-	 * Group the dead letters by error, without those that only failed with another one.
+	 * Group the dead letters by error, leaving out those that failed only because another
+	 * job failed.
 	 */
 	public Excerpt<ErrorGroup> causes() {
 		return byError(DeadLetterFilter.all(), true);

@@ -10,13 +10,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Work that fails again and again, while a newer job keeps superseding the failing one.
- * No single job then has many attempts or becomes a dead letter.
+ * Work that keeps failing while each failing job is superseded by a newer one. No single
+ * job then has many attempts or becomes a dead letter, so the chain is counted as a
+ * whole.
  *
- * @param schedule the recurring job, or {@code null} for the keys of one type
+ * @param schedule the recurring job, or {@code null} if the jobs are superseded through
+ * their keys
  * @param queue the queue of the live jobs
  * @param error the latest error
- * @param keepsFailing whether its failures are many even without its postponements
+ * @param keepsFailing whether the failures alone reach the threshold, without counting
+ * postponements
  */
 public record FailingChain(@Nullable String schedule, String queue, ErrorGroup error, boolean keepsFailing) {
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Reads what a job has done so far.
+ * Reads the timeline, steps and failed attempts of one job.
  */
 final class JobHistory {
 

@@ -97,7 +97,7 @@ public final class KeyQueries {
 			return new Forecast("conflict", "conflict");
 		}
 		String repeat = ((mode == KeyMode.THROTTLE) ? EnqueueOutcome.COALESCED : EnqueueOutcome.REPLAYED).label();
-		// An erased job has no content that a request could differ from.
+		// An erased job has no content to compare, so no request can conflict with it.
 		return new Forecast(repeat, (owner.erased()) ? repeat : "conflict");
 	}
 
@@ -136,7 +136,7 @@ public final class KeyQueries {
 	}
 
 	/**
-	 * Find up to two held keys whose hash starts with the digest.
+	 * Find up to two reserved keys whose hash starts with the given hex digest.
 	 */
 	public List<LiveKey> find(@Nullable String scope, String digest) {
 		if (!DIGEST.matcher(digest).matches()) {

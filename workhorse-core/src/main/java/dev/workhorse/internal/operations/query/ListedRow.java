@@ -23,8 +23,8 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * still have a next page.
  *
  * @param item the listed item
- * @param passes whether it matches the filter; the last scanned row is returned even if
- * it does not
+ * @param matchesFilter whether the item matches the filter; the last scanned row is
+ * returned even if it does not
  * @param number the number of the row, from 1
  * @param next the cursor of the page that follows this row: its time and id
  * @param <T> the type of the item
@@ -49,8 +49,8 @@ record ListedRow<T>(T item, boolean matchesFilter, int number, String next) {
 	}
 
 	/**
-	 * The parameters of a page.
-	 * @param after the {@code next} of the previous page
+	 * Build the SQL parameters for reading a page.
+	 * @param after the {@code next} cursor of the previous page
 	 */
 	static MapSqlParameterSource values(@Nullable String after, int max) {
 		OffsetDateTime at = null;

@@ -10,15 +10,15 @@ import dev.workhorse.operations.QueuePause;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of {@code list-paused-queues.sql}.
+ * The pause of a queue, as read by {@code list-paused-queues.sql}.
  *
  * @param queue the queue
- * @param source what holds it
+ * @param source the kind of pause, such as an operator's or the circuit breaker's
  * @param pausedAt when it was paused
  * @param by who paused it
- * @param reason why
+ * @param reason why the queue was paused
  * @param until when the pause ends, if it does
- * @param nextProbeAt when the breaker probes next, if it does
+ * @param nextProbeAt when the circuit breaker next tries a job, if it does
  * @param lastError the last error in the queue, if it was read
  */
 record StoredPause(String queue, String source, Instant pausedAt, String by, String reason, @Nullable Instant until,

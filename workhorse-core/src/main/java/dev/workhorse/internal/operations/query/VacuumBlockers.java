@@ -12,7 +12,8 @@ import dev.workhorse.operations.VacuumBlocker;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Finds what holds vacuum back.
+ * Finds what prevents PostgreSQL's vacuum from removing dead rows, such as a long
+ * transaction.
  */
 public final class VacuumBlockers {
 

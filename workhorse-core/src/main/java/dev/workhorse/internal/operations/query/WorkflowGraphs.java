@@ -34,7 +34,9 @@ public final class WorkflowGraphs {
 
 	private static final SqlStatement READ_WORKFLOW = SqlStatement.load(WorkflowGraphs.class, "read-workflow.sql");
 
-	/** Bounds the memory that one graph needs to about 20 MB. */
+	/**
+	 * The max rows of one graph, which limits its memory to about 20 MB.
+	 */
 	private static final int MAX_ROWS = 50_000;
 
 	private static final List<String> WORST_FIRST = List.of("failed", "retrying", "running", "ready", "scheduled",

@@ -44,7 +44,7 @@ final class WorkflowJobs {
 	}
 
 	/**
-	 * Describe those of the jobs that are still stored.
+	 * Describe the given jobs. Jobs that no longer exist are left out.
 	 */
 	Map<UUID, WorkflowJob> describe(Collection<UUID> jobIds) {
 		Map<UUID, WorkflowJob> jobs = new HashMap<>();
@@ -59,8 +59,8 @@ final class WorkflowJobs {
 	}
 
 	/**
-	 * Run a query through indexes only, so that its limits bound its work whatever the
-	 * planner estimates.
+	 * Run a query with sequential and bitmap scans disabled, so that its row limits bound
+	 * its work whatever the planner estimates.
 	 */
 	<T> List<T> query(SqlStatement statement, MapSqlParameterSource values, RowMapper<T> row) {
 		return this.transaction.execute(

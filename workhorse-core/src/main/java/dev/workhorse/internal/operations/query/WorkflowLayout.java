@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Arranges the jobs of a workflow in stages, and folds them until they fit a picture.
+ * Arranges the jobs of a workflow in stages, and merges similar jobs into nodes until the
+ * graph is small enough to draw.
  */
 final class WorkflowLayout {
 
@@ -27,10 +28,16 @@ final class WorkflowLayout {
 
 	private static final int MAX_NODES_PER_STAGE = 8;
 
-	/** A chain is folded from this many steps in the same state. */
+	/**
+	 * Consecutive layers with the same states are merged into one stage if there are at
+	 * least this many.
+	 */
 	private static final int MIN_FOLDED_STEPS = 5;
 
-	/** What the jobs of a node have in common. The first that fits the stage applies. */
+	/**
+	 * The properties by which the jobs of a layer are merged into nodes, from the finest
+	 * grouping to the coarsest. The first grouping that yields few enough nodes is used.
+	 */
 	private static final List<Function<Vertex, List<?>>> GROUPING_KEYS = List.of(
 			(vertex) -> Arrays.asList(vertex.type, vertex.groupId, vertex.parentId,
 					(vertex.groupId != null || vertex.parentId != null) ? null : vertex.sources()),
@@ -50,7 +57,7 @@ final class WorkflowLayout {
 	}
 
 	/**
-	 * Return the nodes, ordered by stage. Call it once.
+	 * Compute the nodes of the graph, ordered by stage. Call this method only once.
 	 */
 	List<Fold> fold() {
 		List<List<List<Vertex>>> stages = foldChains(layers());
@@ -69,7 +76,8 @@ final class WorkflowLayout {
 		return folds;
 	}
 
-	// Kahn's algorithm: each job comes after all that lead to it.
+	// Sorts the jobs into layers with Kahn's algorithm, so that each job comes after all
+	// jobs that have an edge to it.
 	private List<List<Vertex>> layers() {
 		Map<Vertex, List<Vertex>> followers = connect();
 		Map<Vertex, Integer> open = new LinkedHashMap<>();
@@ -78,7 +86,8 @@ final class WorkflowLayout {
 				open.keySet().stream().filter((vertex) -> vertex.incoming.isEmpty()).toList());
 		next.forEach(open::remove);
 		while (!next.isEmpty() || !open.isEmpty()) {
-			// A job can close a cycle by taking over from its own prerequisite.
+			// If no job is free of incoming edges, the graph has a cycle, so pick any
+			// job. A cycle arises when a job supersedes its own prerequisite.
 			Vertex vertex = (next.isEmpty()) ? open.keySet().iterator().next() : next.remove();
 			open.remove(vertex);
 			for (Vertex follower : followers.getOrDefault(vertex, List.of())) {
@@ -91,8 +100,8 @@ final class WorkflowLayout {
 				}
 			}
 		}
-		// A job that waits for none goes right before the first that it leads to, which
-		// keeps the members of a group together.
+		// Move each job without incoming edges to the layer just before its earliest
+		// follower. This keeps the members of a group together.
 		followers.forEach((vertex, later) -> {
 			if (vertex.incoming.isEmpty()) {
 				vertex.layer = later.stream().mapToInt((follower) -> follower.layer).min().orElseThrow() - 1;
@@ -123,7 +132,8 @@ final class WorkflowLayout {
 		return followers;
 	}
 
-	// Returns the layers of each stage.
+	// Merges long runs of layers with the same states into one stage each, and returns
+	// the layers of each stage.
 	private static List<List<List<Vertex>>> foldChains(List<List<Vertex>> layers) {
 		List<List<List<Vertex>>> stages = new ArrayList<>();
 		for (int from = 0; from < layers.size();) {
@@ -147,7 +157,7 @@ final class WorkflowLayout {
 	}
 
 	private static List<List<Vertex>> foldLayer(List<Vertex> layer) {
-		// Keeping the jobs of one source together avoids most crossings of edges.
+		// Keep jobs with the same predecessor together, which avoids most edge crossings.
 		List<Vertex> ordered = layer.stream()
 			.sorted(Comparator
 				.comparing((Vertex vertex) -> vertex.sources().stream().min(UUID::compareTo).orElse(vertex.id)))
@@ -162,7 +172,8 @@ final class WorkflowLayout {
 	}
 
 	/**
-	 * Jobs with the same type, state and neighbors, named after the oldest.
+	 * One or more jobs with the same type, state and neighbors, identified by the id of
+	 * the oldest.
 	 */
 	static final class Vertex {
 
@@ -209,9 +220,9 @@ final class WorkflowLayout {
 	}
 
 	/**
-	 * A node of the picture.
+	 * A node of the drawn graph, into which one or more vertices are merged.
 	 *
-	 * @param stage its stage
+	 * @param stage the index of the node's stage
 	 * @param steps the number of layers in that stage
 	 * @param vertices its jobs, in the order of their layers
 	 */

@@ -31,7 +31,7 @@ public final class Dismissals {
 	}
 
 	/**
-	 * Lock and dismiss those of the given jobs that are dead letters.
+	 * Lock the given jobs, and dismiss those that are dead letters.
 	 * @return how many were dismissed now
 	 */
 	public int dismissSlice(Session session, List<UUID> jobIds, Audit audit) {

@@ -16,8 +16,8 @@ import dev.workhorse.internal.transaction.Session;
 import dev.workhorse.internal.wakeup.WakeUps;
 
 /**
- * Completes a retry or a redrive: makes the jobs wait for what their requests said, and
- * wakes the workers.
+ * Completes a retry or a redrive: blocks the recovered jobs that must wait for their
+ * prerequisites or their schedule, and wakes the workers.
  */
 final class RecoveredJobs {
 
@@ -34,14 +34,17 @@ final class RecoveredJobs {
 	}
 
 	/**
-	 * Hold jobs that the session has just made live, and the waiters that need them.
+	 * Block the jobs that this session has just recovered if they must wait, and block
+	 * their dependents again. Wake the workers after the commit.
 	 * @param queues the queues of the jobs
 	 */
 	void finishRecovery(Session session, List<UUID> jobIds, Collection<String> queues) {
 		SchemaJdbc jdbc = session.jdbc();
 		Set<String> toWake = new HashSet<>(queues);
 		new BlockedDependents(jdbc).blockAgain(jdbc.query(FIND_WAITERS_TO_HOLD, JobIds.of(jobIds), JobIds::read));
-		// A caller's transaction may be long, and would keep all schedules from firing.
+		// Release occurrences here only in Workhorse's own transaction. The release takes
+		// a lock that stops all schedules from firing, and a caller's transaction may be
+		// long.
 		if (RecoveredOccurrences.block(jdbc, jobIds) && session.isOwn()) {
 			toWake.addAll(RecoveredOccurrences.releaseInTransaction(jdbc));
 		}

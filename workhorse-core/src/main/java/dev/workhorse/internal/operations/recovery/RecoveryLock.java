@@ -15,9 +15,10 @@ import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Locks dead letters and their relatives, all or none. It never waits for one job while
- * it holds another, so it needs no order among them. The locks are taken by statements of
- * their own, so that later statements see what happened during a wait.
+ * Locks dead letters and their relatives, either all of them or none. It never waits for
+ * one job while it has another locked, so it needs no lock order. The locks are taken in
+ * separate statements, so that later statements see changes that were committed during a
+ * wait.
  */
 final class RecoveryLock {
 
@@ -36,12 +37,14 @@ final class RecoveryLock {
 
 	/**
 	 * Lock jobs and their ancestors until the session's transaction ends, and run a
-	 * recovery. It starts over if a job that it {@link #add adds} is busy.
+	 * recovery. If the recovery {@link #add adds} a job that another transaction has
+	 * locked, roll back, wait for that job, and run the recovery again.
 	 */
 	static <T> T run(Session session, List<UUID> jobIds, Function<RecoveryLock, T> recovery) {
 		session.begin();
 		SchemaJdbc jdbc = session.jdbc();
-		// Retention decides from a snapshot, so it would remove a job that is live again.
+		// Keep maintenance out, because it decides from a snapshot and could remove a job
+		// that has just become live again.
 		jdbc.holdOff("maintenance");
 		return session.allOrNothing(() -> {
 			for (int round = 0; round < RetryRounds.MAX; round++) {
@@ -61,7 +64,7 @@ final class RecoveryLock {
 
 	/**
 	 * Lock further jobs and their ancestors.
-	 * @return whether any of them was new, so that it may have changed since it was read
+	 * @return whether any job was newly locked, and so may have changed since it was read
 	 */
 	boolean add(List<UUID> jobIds) {
 		List<UUID> missing = jobIds.stream().filter(this.locked::add).toList();

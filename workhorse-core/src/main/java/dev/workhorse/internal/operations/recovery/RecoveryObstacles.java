@@ -5,8 +5,8 @@ import java.util.Arrays;
 import dev.workhorse.operations.RecoveryObstacle;
 
 /**
- * Names the obstacle that a retry or a redrive by id has met. Bulk recovery has further
- * obstacles, and only skips their jobs.
+ * Maps the label that SQL returns to the {@link RecoveryObstacle} that prevents the retry
+ * or redrive of one job. Bulk recovery has further labels, but only skips those jobs.
  */
 final class RecoveryObstacles {
 

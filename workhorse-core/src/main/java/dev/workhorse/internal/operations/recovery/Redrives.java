@@ -63,8 +63,9 @@ public final class Redrives {
 	}
 
 	/**
-	 * Lock and redrive those of the given jobs that are open dead letters, in their
-	 * order. None may be an ancestor of another.
+	 * Lock the given jobs and redrive, in their order, those that are dead letters and
+	 * have not been dismissed, redriven or replaced. No job may be an ancestor of
+	 * another.
 	 * @return the dead letters that were redriven now
 	 */
 	public List<UUID> redriveSlice(Session session, List<UUID> jobIds, String requestId, Audit audit) {
@@ -136,16 +137,17 @@ public final class Redrives {
 	}
 
 	/**
-	 * The outcome for one given job.
+	 * The result of the redrive statement for one job.
 	 *
-	 * @param letter the given job
-	 * @param job the new job, or the one that the same request has made before
+	 * @param deadLetter the job to redrive
+	 * @param job the new job, or the job that the same request created earlier
 	 * @param queue the queue of a new job, otherwise {@code null}
 	 * @param recurs whether a new job is an occurrence
-	 * @param redriveOf the dead letter that the job was made of
-	 * @param wanted whether nothing but a concurrent repeat could prevent a new job
-	 * @param newer the job that has taken over
-	 * @param obstacle what else prevents the redrive
+	 * @param redriveOf the dead letter that {@code job} was created from
+	 * @param wanted whether all preconditions held, so that only a concurrent repeat of
+	 * the request could prevent a new job
+	 * @param newer the job that has superseded the dead letter
+	 * @param obstacle the label of another failed precondition
 	 */
 	private record Answer(UUID deadLetter, @Nullable UUID job, @Nullable String queue, boolean recurs, UUID redriveOf,
 			boolean wanted, @Nullable UUID newer, @Nullable String obstacle) {

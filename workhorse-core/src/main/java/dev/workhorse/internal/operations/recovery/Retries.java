@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Retries dead letters in place. A dead letter and the relatives that failed with it form
- * a group, which is retried in one transaction. The number of statements does not depend
- * on the number of jobs.
+ * Retries dead letters in place, under their existing ids. A dead letter and the
+ * relatives that failed with it form a retry group, which is retried in one transaction.
+ * The number of statements does not depend on the number of jobs.
  */
 public final class Retries {
 
@@ -75,8 +75,8 @@ public final class Retries {
 	}
 
 	/**
-	 * Lock and retry those of the given jobs that are open dead letters, in their order,
-	 * with their relatives.
+	 * Lock the given jobs and retry, in their order and with their relatives, those that
+	 * are dead letters and can still be retried.
 	 */
 	public Slice retrySlice(Session session, List<UUID> jobIds, Request request) {
 		return RecoveryLock.run(session, jobIds, (lock) -> {
@@ -87,8 +87,8 @@ public final class Retries {
 				List<UUID> relatives = lockGroup(session.jdbc(), lock, open, NO_JOB).stream()
 					.filter((jobId) -> !inOrder.contains(jobId))
 					.toList();
-				// A dependent of several dead letters can fail again between their
-				// slices. It returns with each of them, and counts once.
+				// A job that depends on several dead letters can fail again between their
+				// slices. It is retried with each of them, but counted only once.
 				Set<UUID> counted = (relatives.isEmpty()) ? Set.of()
 						: repeated(states(session.jdbc(), relatives, request, true));
 				inOrder.addAll(relatives);
@@ -100,7 +100,7 @@ public final class Retries {
 	}
 
 	/**
-	 * List the jobs that a retry of the given open dead letters would revive.
+	 * List the jobs that a retry of the given dead letters would make live again.
 	 */
 	public static List<UUID> relatives(SchemaJdbc jdbc, List<UUID> jobIds) {
 		return group(jdbc, jobIds, NO_JOB);
@@ -127,8 +127,8 @@ public final class Retries {
 		return jdbc.query(FIND_RETRY_GROUP, JobIds.of(jobIds).addValue("named_id", namedId), JobIds::read);
 	}
 
-	// A failure does not spread past a locked job, so the group is complete once it stops
-	// growing.
+	// Finds and locks the retry group until it stops growing. It is then complete,
+	// because a failure cannot spread past a locked job.
 	private static List<UUID> lockGroup(SchemaJdbc jdbc, RecoveryLock lock, List<UUID> jobIds, UUID namedId) {
 		List<UUID> group = group(jdbc, jobIds, namedId);
 		while (lock.add(group)) {
@@ -147,9 +147,9 @@ public final class Retries {
 	}
 
 	/**
-	 * A request to retry.
+	 * An operator's request to retry dead letters.
 	 *
-	 * @param digest the hash of its id
+	 * @param digest the hash of the request id
 	 * @param audit the actor and the reason
 	 */
 	public record Request(String digest, Audit audit) {

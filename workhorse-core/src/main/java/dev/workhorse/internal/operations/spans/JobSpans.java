@@ -24,7 +24,7 @@ import dev.workhorse.operations.JobSpan;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Reads the spans of a job, in two statements.
+ * Reads the spans that show where a job has spent its time, in two statements.
  */
 public final class JobSpans {
 
@@ -40,14 +40,16 @@ public final class JobSpans {
 	}
 
 	/**
-	 * Read the spans.
-	 * @param maxChildren with more children than this, none gets a span
+	 * Read the spans of a job.
+	 * @param maxChildren the max number of children that get spans; if there are more, no
+	 * child gets one
 	 */
 	public static Excerpt<JobSpan> read(CallerTransaction transaction, UUID jobId, int maxChildren) {
 		MapSqlParameterSource values = new MapSqlParameterSource("id", jobId).addValue("max_rows", MAX_ROWS + 1)
 			.addValue("max_children", maxChildren + 1)
 			.addValue("max_related", MAX_RELATED);
-		// Steps come first, so that the moments have the claim of each.
+		// Read the steps first, so that the moments read afterwards include the claim in
+		// which each step ran.
 		List<Span> steps = transaction.queryMany(LIST_STEP_TIMES, values, JobSpans::step);
 		List<Moment> moments = transaction.queryMany(LIST_JOB_MOMENTS, values, Moment::read);
 		if (moments.size() < 2) {
@@ -76,7 +78,8 @@ public final class JobSpans {
 	}
 
 	/**
-	 * Let each step begin with the previous one or with its claim, if it has a known one.
+	 * Give each step a start time: the end of the previous step or the start of the
+	 * step's run, whichever is later. A step without a known run keeps its time.
 	 */
 	private static List<Span> withStarts(List<Span> steps, List<Span> phases) {
 		NavigableMap<Instant, Span> runs = new TreeMap<>();

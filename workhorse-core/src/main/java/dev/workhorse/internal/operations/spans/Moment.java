@@ -9,18 +9,20 @@ import dev.workhorse.internal.sql.SqlValues;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of {@code list-job-moments.sql}.
+ * A point in time at which a job changed its activity, as read by
+ * {@code list-job-moments.sql}.
  *
  * @param kind what happened
- * @param at when
- * @param attempt the attempt that it ended
- * @param name the step that waits from here on
- * @param startedAt when the claim that it ended began
+ * @param at when it happened
+ * @param attempt the attempt that ended here
+ * @param name the step that starts waiting here
+ * @param startedAt the start of the claim that ended here
  * @param fencedAt the fence of that claim, as a time
- * @param dueAt when the wait that follows ends
+ * @param dueAt when the wait that begins here ends
  * @param open whether that wait has no end yet
- * @param postponedSince when earlier postponements began, which this one has replaced
- * @param counted whether the bound of the statement applies to it
+ * @param postponedSince the time of the first of the postponements that this row
+ * summarizes
+ * @param counted whether this row counts toward the statement's row limit
  */
 record Moment(String kind, Instant at, @Nullable Integer attempt, @Nullable String name, @Nullable Instant startedAt,
 		@Nullable Instant fencedAt, @Nullable Instant dueAt, boolean open, @Nullable Instant postponedSince,
@@ -41,12 +43,13 @@ record Moment(String kind, Instant at, @Nullable Integer attempt, @Nullable Stri
 	}
 
 	/**
-	 * How the handler's call ended here, or {@code null} if none did.
+	 * Return how the handler's call ended at this moment, or {@code null} if no call
+	 * ended here.
 	 */
 	@Nullable String ending() {
 		return switch (this.kind) {
-			// The attempt is 0 if the job failed without one, as for a failed
-			// prerequisite.
+			// The attempt number is 0 if the job failed without running, as after a
+			// failed prerequisite.
 			case "attempt-failed" ->
 				(this.startedAt != null || (this.attempt != null && this.attempt > 0)) ? "failed" : null;
 			case "lease-expired" -> "lost";

@@ -8,17 +8,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each moment the start and number of its attempt, where another row has them.
+ * Fills in the start time and attempt number of each {@link Moment}, where they can be
+ * derived from a fence or from another row.
  */
 final class Moments {
 
 	/**
-	 * After an operator's retry, fences run this far ahead of the clock.
+	 * After an operator's retry, a job's fences can be this far ahead of the clock, so
+	 * they do not show the time of a claim.
 	 */
 	private static final Duration RETRY_MARGIN = Duration.ofMillis(101);
 
 	/**
-	 * A fence exceeds the time of its claim by one for each claim in that microsecond.
+	 * How far a fence may exceed the time of its claim. A fence is the claim time in
+	 * microseconds, plus one for each further claim in the same microsecond.
 	 */
 	private static final Duration FENCE_DRIFT = Duration.ofMillis(1);
 
@@ -47,8 +50,9 @@ final class Moments {
 		return moments;
 	}
 
-	// A job's last attempt has an event and an outcome. A retry keeps the outcome's
-	// start.
+	// Whether the next moment carries the start time of the attempt that this event
+	// ended. A job's last attempt has both an event and an outcome, and an operator's
+	// retry keeps the outcome's start time.
 	private static boolean hasStartOf(Moment event, Moment next) {
 		if (next.is("retried") || next.is("failed")) {
 			return event.is("attempt-failed");
@@ -57,8 +61,9 @@ final class Moments {
 				&& (event.is("lease-expired") || (event.is("attempt-failed") && event.dueAt() == null));
 	}
 
-	// The earliest releases counted their fences, and a wait that was suspended again has
-	// the fence of a later claim.
+	// Uses the fence as the start time only if that time is plausible. The earliest
+	// releases used counters as fences, and a wait that was suspended again has the fence
+	// of a later claim.
 	private static @Nullable Instant start(Moment moment, Instant fencesMatchClockFrom) {
 		Instant fence = moment.fencedAt();
 		if (moment.startedAt() != null || fence == null) {
@@ -70,7 +75,8 @@ final class Moments {
 		return (fence.isAfter(moment.at())) ? moment.at() : fence;
 	}
 
-	// A suspended attempt continues under its number.
+	// Gives each suspension the number of the next attempt that ended, because a
+	// suspended attempt resumes under the same number.
 	private static void numberSuspensions(List<Moment> moments) {
 		Integer attempt = null;
 		for (int i = moments.size() - 1; i >= 0; i--) {

@@ -9,9 +9,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Divides the life of a job into spans that follow each other. Each moment says what the
- * job waits for next. From the end of that wait to the next claim, the job is queued. If
- * either time is not stored, the span is unknown.
+ * Divides the life of a job into consecutive spans. Each moment determines what the job
+ * waits for next. From the end of that wait to the next claim, the job is queued. If
+ * either time is not stored, the span's kind is unknown.
  */
 final class Phases {
 
@@ -38,9 +38,10 @@ final class Phases {
 	}
 
 	/**
-	 * Divide a job's life.
-	 * @param moments its acceptance first, and its outcome or present state last
-	 * @param steps when it stored steps
+	 * Compute the consecutive spans of a job.
+	 * @param moments the job's moments, with its acceptance first and its outcome or
+	 * present state last
+	 * @param steps the times at which the job stored steps
 	 * @param capped whether earlier moments are missing
 	 */
 	static List<Span> of(List<Moment> moments, NavigableSet<Instant> steps, boolean capped) {
@@ -54,7 +55,7 @@ final class Phases {
 	}
 
 	/**
-	 * Wait for what the request has asked for.
+	 * Add the waits that the original request specified: its delay and its prerequisites.
 	 */
 	private void awaitRequest() {
 		this.waits.add(firstDelay());
@@ -81,7 +82,8 @@ final class Phases {
 		}
 		else {
 			if (moment.is("rescheduled")) {
-				// It has overwritten the job's first due time.
+				// Rescheduling overwrote the job's first due time, so the end of the
+				// first delay is unknown.
 				this.waits.replaceAll((wait) -> (wait.equals(firstDelay())) ? wait.until(null) : wait);
 			}
 			add((addWaitsUntil(moment.at(), false)) ? queued(moment.at()) : Span.UNKNOWN, null, moment.at());
@@ -93,8 +95,8 @@ final class Phases {
 	}
 
 	/**
-	 * The run of a live job knows when its last wait ends, also after an old node's
-	 * result.
+	 * Correct the end of the pending waits from the live job's current state. That state
+	 * is reliable even if an older node recorded the last result without a due time.
 	 */
 	private void adoptPresentState(Moment now) {
 		Instant due = now.dueAt();
@@ -126,16 +128,17 @@ final class Phases {
 	}
 
 	/**
-	 * Add the planned waits up to a time.
+	 * Add a span for each pending wait, up to the given time.
 	 * @param ran whether the job is known to have run by then
-	 * @return whether their end is known
+	 * @return whether the ends of all these waits are known
 	 */
 	private boolean addWaitsUntil(Instant limit, boolean ran) {
 		for (Wait wait : this.waits) {
 			Instant until = wait.until();
 			boolean outlasts = wait.open() || (until != null && until.isAfter(limit));
-			// No job starts before it is due, so that time was changed later. Only a
-			// suspended job is claimed early, to fail at its deadline.
+			// If a job ran before its wait ended, the due time was changed later, so the
+			// wait's real end is unknown. The exception is a suspended job, which is
+			// claimed early to fail at its deadline.
 			if (outlasts && (!ran || wait.isSuspension())) {
 				add(wait.kind(), wait.name(), limit);
 			}
@@ -150,8 +153,9 @@ final class Phases {
 	}
 
 	/**
-	 * Name the time from the cursor to a claim. It may hide runs that have left no row:
-	 * replaced postponements, and suspensions that a retry or an erasure has removed.
+	 * Return the kind of the span from the cursor to a claim. It is "queued", or unknown
+	 * if it may contain runs that left no row: summarized postponements, or suspensions
+	 * that a retry or an erasure removed.
 	 */
 	private String queued(Instant until) {
 		Instant step = this.steps.higher(this.cursor);
@@ -160,7 +164,8 @@ final class Phases {
 		return (hidesRuns) ? Span.UNKNOWN : "queued";
 	}
 
-	// A step resets the time of the first postponement.
+	// Whether the job may have been postponed in the span that ends at the given time.
+	// Storing a step resets postponedSince, so there may be earlier postponements.
 	private boolean mayHavePostponed(Moment moment, Instant until) {
 		Instant since = moment.postponedSince();
 		return since != null && !until.isAfter(moment.at())
@@ -214,7 +219,7 @@ final class Phases {
 	}
 
 	/**
-	 * Something that the job waits for.
+	 * A wait of the job that has no span yet.
 	 *
 	 * @param kind the kind of its span
 	 * @param name the step

@@ -1,8 +1,10 @@
 /**
- * Works out where a job has spent its time, from what is stored about it anyway.
+ * Reconstructs where a job has spent its time, from data that is stored for other
+ * purposes.
  * <p>
  * Failures and postponements add their times to the event that they write anyway, and a
- * suspension's fence is the time of its claim. So a success writes nothing for this.
+ * suspension's fence is the time of its claim. So a successful attempt needs no extra
+ * write.
  */
 @NullMarked
 package dev.workhorse.internal.operations.spans;
