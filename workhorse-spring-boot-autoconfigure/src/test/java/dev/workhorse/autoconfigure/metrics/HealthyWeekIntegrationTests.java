@@ -1,4 +1,4 @@
-package dev.workhorse.internal.operations.attention;
+package dev.workhorse.autoconfigure.metrics;
 
 import java.net.ConnectException;
 import java.time.Duration;
@@ -13,31 +13,48 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 import dev.workhorse.EnqueueOptions;
-import dev.workhorse.internal.worker.Logs;
+import dev.workhorse.Idempotency;
+import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.autoconfigure.internal.AllIssues;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.activity.PostgresActivity;
+import dev.workhorse.internal.operations.attention.IssueLog;
 import dev.workhorse.internal.worker.recording.ProgressWriter;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.recurring.Recurrence;
-import dev.workhorse.runtime.Loops;
+import dev.workhorse.runtime.SteppedWorkers;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.DatabaseClock;
 import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.Polling;
+import dev.workhorse.testsupport.TestDatabase;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Runs the {@link HealthyShop} for seven days. Each day has a few busy minutes in steps
- * of ten seconds, and quiet hours in which the clock jumps. After each step, it looks at
- * the issues as the page, the log and the alerts do.
+ * of ten seconds, and quiet hours in which the clock jumps. After each step, it reads the
+ * issues as the page and the log do, and applies the shipped alerts to a scrape of the
+ * application's meters.
  */
 @Tag(Kind.PROCESS)
-class HealthyWeekIntegrationTests extends AbstractFleetTests {
+class HealthyWeekIntegrationTests {
+
+	private static final Instant START = Instant.parse("2030-01-01T00:00:05Z");
 
 	private static final Duration STEP = Duration.ofSeconds(10);
 
@@ -47,12 +64,33 @@ class HealthyWeekIntegrationTests extends AbstractFleetTests {
 
 	private static final EnqueueOptions.Schedulable PLAIN = EnqueueOptions.defaults();
 
-	private final HealthyShop shop = new HealthyShop(this.fleet);
+	@AutoClose
+	private static final TestDatabase database = TestJobStore.migratedDatabase();
+
+	private final JdbcTemplate jdbc = new JdbcTemplate(database.dataSource());
+
+	private final DatabaseClock clock = DatabaseClock.install(database.dataSource());
+
+	private final SteppedWorkers workers = new SteppedWorkers(this.clock);
+
+	private final HealthyShop shop = new HealthyShop(this.workers);
+
+	private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+
+	private final WorkhorseMetrics counters = new WorkhorseMetrics(this.registry);
+
+	private final Workhorse web = node().build();
+
+	private final AllIssues allIssues = new AllIssues(this.web);
+
+	// The long interval keeps the gauges from becoming NaN on a slow machine.
+	private final JobStatisticsPoller gauges = new JobStatisticsPoller(this.web, this.allIssues, this.registry,
+			new WorkhorseMetricsProperties(Duration.ofDays(1), false));
 
 	@AutoClose
-	private final Logs logs = new Logs();
+	private final NewLogLines logs = new NewLogLines();
 
-	private final IssueAlerts alerts = new IssueAlerts(START);
+	private final ShippedAlerts alerts = new ShippedAlerts(START);
 
 	private final Set<String> seen = new TreeSet<>();
 
@@ -65,13 +103,16 @@ class HealthyWeekIntegrationTests extends AbstractFleetTests {
 	private Instant nextLog = START;
 
 	@AfterEach
-	void endTheLongRun() {
+	void stopTheWorkers() {
 		this.shop.endStocktaking();
+		this.workers.close();
 	}
 
 	@Test
 	void raisesNoErrorAndNoAlert() {
-		start(release().handler(working("legacy").recurring(Recurrence.every(Duration.ofDays(1)))));
+		this.clock.freezeAt(START);
+		this.workers.start(release().handler(HandlerDefinition.of("legacy", String.class, (none, job) -> none)
+			.recurring(Recurrence.every(Duration.ofDays(1)))));
 		day(1, this::sendTheNewsletter);
 		day(2, this::cancelTheMonthlyRun);
 		day(3, this::takeStockForHours);
@@ -91,10 +132,12 @@ class HealthyWeekIntegrationTests extends AbstractFleetTests {
 						"INFO Issue has ended: 1 × import is postponed", "INFO Issue: default is paused",
 						"INFO Issue has ended: default is paused");
 			softly.assertThat(this.logs.containing("ERROR ")).isEmpty();
-			softly.assertThat(this.logs.warnings())
-				.filteredOn((line) -> !line.startsWith("Issue"))
+			softly.assertThat(this.logs.containing("WARN "))
+				.filteredOn((line) -> !line.startsWith("WARN Issue"))
 				.allMatch((line) -> line.contains(ConnectException.class.getName()));
 			softly.assertThat(this.alerts.fired()).isEmpty();
+			softly.assertThat(this.registry.scrape())
+				.contains("\nworkhorse_keys{", "\nworkhorse_vacuum_held_seconds ", "\nworkhorse_dead_letters_total{");
 			softly.assertThat(this.shop.finished()).containsAllEntriesOf(this.enqueued).doesNotContainKey("invoices");
 		});
 
@@ -102,15 +145,20 @@ class HealthyWeekIntegrationTests extends AbstractFleetTests {
 	}
 
 	private void assertThatRealTroubleWouldHaveAlerted() {
-		enqueue("misspelled", 1, PLAIN);
+		this.web.queue().enqueue("booking", 50, PLAIN.maxAttempts(1));
 		jump(Duration.ofMinutes(3));
-		assertThat(this.alerts.fired()).containsExactly("WorkhorseWorkFails: unhandled");
+		assertThat(this.alerts.fired()).containsExactly("WorkhorseDeadLetters", "WorkhorseWorkFails");
+
+		this.workers.stopOldest();
+		jump(Duration.ofMinutes(3));
+		assertThat(this.alerts.fired()).contains("WorkhorseNoWorker");
 	}
 
 	private void day(int day, Runnable event) {
 		UUID order = this.web.queue().enqueue("order", 25 * day);
 		enqueue("mail", 3 * HealthyShop.MAILS_A_MINUTE, PLAIN.queue("mail"));
 		enqueue("hook", 5, PLAIN.queue("hooks").concurrencyKey("partner"));
+		enqueue("hook", 1, EnqueueOptions.idempotency(Idempotency.key("delivery-" + day)));
 		enqueue("index", 13, PLAIN);
 		enqueue("export", (day < 7) ? 1 : 0, PLAIN);
 		EnqueueOptions account = PLAIN.queue("ledger").concurrencyKey("account-" + day);
@@ -125,7 +173,7 @@ class HealthyWeekIntegrationTests extends AbstractFleetTests {
 		event.run();
 		Instant midnight = START.plus(Duration.ofDays(day));
 		while (now().isBefore(midnight)) {
-			Loops.of(this.fleet.nodes().get(0)).maintain();
+			this.workers.maintain();
 			jump(Collections.min(List.of(QUIET_STEP, Duration.between(now(), midnight))));
 		}
 	}
@@ -144,15 +192,16 @@ class HealthyWeekIntegrationTests extends AbstractFleetTests {
 	private void takeStockForHours() {
 		this.shop.beginStocktaking();
 		for (int shelf = 0; shelf < 3; shelf++) {
-			this.fleet.jump(Duration.ofHours(2));
+			moveClock(Duration.ofHours(2));
 			this.shop.reportProgress(shelf);
-			Loops.of(this.fleet.nodes().get(0)).step(ProgressWriter.class);
+			this.workers.step(ProgressWriter.class);
 			look();
 		}
 		assertThat(this.web.recurringJobs().find("stock").orElseThrow().skipped()).isEqualTo(2);
 		int runs = this.shop.finished().get("stock");
 		this.shop.endStocktaking();
-		this.fleet.workUntil(() -> this.shop.finished().get("stock") > runs);
+		Polling.await("the end of the run").until(() -> this.shop.finished().get("stock") > runs);
+		this.workers.work();
 	}
 
 	private void deployWithoutASchedule() {
@@ -178,74 +227,88 @@ class HealthyWeekIntegrationTests extends AbstractFleetTests {
 	}
 
 	private WorkhorseBuilder release() {
-		return this.shop.release(this.database.builder());
+		return this.shop.release(node());
 	}
 
-	// The nodes' own logs would look while the clock jumps.
-	private void start(WorkhorseBuilder release) {
-		this.fleet.start(release);
-		this.fleet.kill(IssueLog.class);
+	private WorkhorseBuilder node() {
+		return Workhorse.builder(database.dataSource()).listener(this.counters);
 	}
 
 	private void deploy(WorkhorseBuilder release) {
-		Workhorse old = this.fleet.nodes().get(0);
 		enqueue("mail", 2 * HealthyShop.MAILS_A_MINUTE, PLAIN.queue("mail"));
-		start(release);
+		this.workers.start(release);
 		pass(STEP.multipliedBy(2));
-		this.fleet.stop(old);
+		this.workers.stopOldest();
 		pass(STEP.multipliedBy(8));
 	}
 
 	private void enqueue(String type, int jobs, EnqueueOptions options) {
 		int last = this.enqueued.merge(type, jobs, Integer::sum);
-		this.database.transaction()
+		new TransactionTemplate(new DataSourceTransactionManager(database.dataSource()))
 			.executeWithoutResult((status) -> IntStream.rangeClosed(last - jobs + 1, last)
 				.forEach((number) -> this.web.queue().enqueue(type, number, options)));
 	}
 
 	private void pass(Duration time) {
 		for (long step = 0; step < time.dividedBy(STEP); step++) {
-			this.fleet.pass(STEP);
+			this.workers.pass(STEP);
 			look();
 		}
 	}
 
 	private void jump(Duration time) {
-		this.fleet.jump(time.minus(STEP));
-		this.fleet.storeFigures();
+		moveClock(time.minus(STEP));
+		this.workers.step(PostgresActivity.class);
 		look();
+	}
+
+	// Extends the leases first, so that the nodes and their jobs keep them.
+	private void moveClock(Duration time) {
+		this.jdbc.update("""
+				with nodes as (update workhorse.worker set alive_until = alive_until + ? * interval '1 second')
+				update workhorse.job_run set lease_until = lease_until + ? * interval '1 second'
+				where state = 'running'""", time.toSeconds(), time.toSeconds());
+		this.clock.advance(time);
+		this.workers.pass(STEP);
 	}
 
 	private void look() {
 		finishWhatCanRun();
 		Instant now = now();
-		this.issues = this.web.jobs().issues();
+		this.issues = new Excerpt<>(this.allIssues.find().issues().stream().map(AllIssues.InStore::issue).toList(), false);
 		this.issues.items()
 			.forEach((issue) -> this.seen.add((issue.isError() ? "error: " : "warning: ") + issue.summary()));
-		this.alerts.look(this.issues.items(), now);
+		this.alerts.evaluate(scrape(), now);
 		if (!now.isBefore(this.nextLog)) {
 			this.nextLog = now.plus(this.log.runOnce());
 		}
+	}
+
+	// Refreshes the shared counts first, which the poller would reuse for its interval.
+	private String scrape() {
+		this.web.jobs().statistics(Duration.ZERO);
+		this.gauges.poll();
+		return this.registry.scrape();
 	}
 
 	private void finishWhatCanRun() {
 		String before;
 		do {
 			before = runs();
-			this.fleet.work();
+			this.workers.work();
 		}
 		while (!runs().equals(before));
 	}
 
 	private String runs() {
-		return this.database.jdbc()
+		return this.jdbc
 			.queryForObject(
 					"select concat(string_agg(concat(job_id, state, fence), '' order by job_id)) from workhorse.job_run",
 					String.class);
 	}
 
 	private Instant now() {
-		return this.database.clock().now();
+		return this.clock.now();
 	}
 
 }

@@ -1,4 +1,4 @@
-package dev.workhorse.internal.operations.attention;
+package dev.workhorse.autoconfigure.metrics;
 
 import java.net.ConnectException;
 import java.time.Duration;
@@ -12,6 +12,7 @@ import dev.workhorse.handler.HandlerRetention;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.runtime.SteppedWorkers;
 import dev.workhorse.runtime.WorkhorseBuilder;
 
 /**
@@ -28,14 +29,14 @@ final class HealthyShop {
 
 	private final Map<String, Integer> finished = new ConcurrentHashMap<>();
 
-	private final Fleet fleet;
+	private final SteppedWorkers workers;
 
 	private volatile CountDownLatch stocktaking = new CountDownLatch(0);
 
 	private volatile JobContext stockRun;
 
-	HealthyShop(Fleet fleet) {
-		this.fleet = fleet;
+	HealthyShop(SteppedWorkers workers) {
+		this.workers = workers;
 	}
 
 	WorkhorseBuilder release(WorkhorseBuilder builder) {
@@ -82,7 +83,7 @@ final class HealthyShop {
 		CountDownLatch end = this.stocktaking;
 		if (end.getCount() > 0) {
 			this.stockRun = job;
-			this.fleet.blockIn(() -> end.await(1, TimeUnit.HOURS));
+			this.workers.blockIn(() -> end.await(1, TimeUnit.HOURS));
 		}
 	}
 
