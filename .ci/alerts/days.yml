@@ -17,7 +17,7 @@ tests:
           - exp_labels: {application: shop, mode: dedupe, severity: warning}
             exp_annotations:
               summary: "shop: The number of held dedupe keys has doubled within a day to 300k"
-              description: "Each key keeps its job stored. Shorten the ttl, or plan for the space."
+              description: "Each key keeps its job stored. Plan for the space, or shorten the ttl of new keys, but not below the time for which senders retry."
               runbook: "docs/operating/runbook.md#workhorsekeysgrowing"
 
   - name: an application that is gone is remembered for a day

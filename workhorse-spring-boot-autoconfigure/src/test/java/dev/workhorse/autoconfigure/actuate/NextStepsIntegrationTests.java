@@ -211,27 +211,27 @@ class NextStepsIntegrationTests {
 		deploy();
 		String[] all = sendTen();
 		read("retrying", NextStep.POSTPONED);
-		this.workers.deploy(List.of(HandlerDefinition.of("mail", String.class, (to, job) -> {
-			job.sleep("until it is ready", DAY);
-			return this.sent.add(to);
-		})));
-		this.workers.pass(HOUR.multipliedBy(2));
-		awaitTrue("select bool_and(state = 'waiting') from workhorse.job_run");
-		assertThat(this.jobs.issues().items()).isEmpty();
-		this.workers.pass(DAY);
+		letTheJobsSleep();
 		assertSent(all);
 	}
 
-	@Test
-	void latestRequestOfAFailingKeyRunsAfterTheRepair() throws Exception {
+	@ParameterizedTest
+	@CsvSource({ "FAILING", "POSTPONED" })
+	void latestRequestOfAFailingKeyRunsAfterTheRepair(NextStep step) throws Exception {
 		deploy();
-		for (String version : List.of("v1", "v2", "v3", "v4")) {
-			page.bean(Conductor.class).invoke("mail", version, InvokeOptions.latest("acme"));
-			awaitRetry();
-		}
-		read("failing", NextStep.FAILING);
+		sendFourVersions((step == NextStep.FAILING) ? this::fail : this::refuse);
+		read("failing", step);
 		repair();
 		this.workers.pass(DAY);
+		assertSent("v4");
+	}
+
+	@Test
+	void keyThatPollsRaisesNoIssueOnceItsJobSleeps() throws Exception {
+		deploy();
+		sendFourVersions(this::refuse);
+		read("failing", NextStep.POSTPONED);
+		letTheJobsSleep();
 		assertSent("v4");
 	}
 
@@ -534,6 +534,23 @@ class NextStepsIntegrationTests {
 	}
 
 	@Test
+	void overdueScheduleRunsWhenTheErrorOfAFailingLoopIsRepaired() throws Exception {
+		repair();
+		deploy();
+		schedule(Recurrence.every(DAY));
+		this.jdbc.execute("alter table workhorse.recurring_job add constraint foreign_rule check (last_job_id is null)");
+		try {
+			this.workers.pass(DAY.plus(HOUR));
+			read("recurring", NextStep.SCHEDULE_OVERDUE);
+			this.workers.awaitFailingLoop("foreign_rule");
+		}
+		finally {
+			this.jdbc.execute("alter table workhorse.recurring_job drop constraint foreign_rule");
+		}
+		assertSent("team");
+	}
+
+	@Test
 	void scheduleThatMissesItsRunsGetsAWorkerOrIsRemoved() throws Exception {
 		repair();
 		this.workers.deploy(List.of(mail("invoice")));
@@ -640,6 +657,30 @@ class NextStepsIntegrationTests {
 		String[] all = IntStream.range(0, 10).mapToObj((i) -> "customer " + i).toArray(String[]::new);
 		List.of(all).forEach((to) -> send(to, OPTIONS));
 		return all;
+	}
+
+	// The first version fails, because a key without any failure is not examined.
+	private void sendFourVersions(Runnable afterTheFirst) {
+		for (String version : List.of("v1", "v2", "v3", "v4")) {
+			page.bean(Conductor.class).invoke("mail", version, InvokeOptions.latest("acme"));
+			awaitRetry();
+			this.provider = afterTheFirst;
+		}
+	}
+
+	/**
+	 * Deploy a handler that sleeps instead of postponing, see that the sleeping jobs
+	 * raise no issue, and let them wake up.
+	 */
+	private void letTheJobsSleep() {
+		this.workers.deploy(List.of(HandlerDefinition.of("mail", String.class, (to, job) -> {
+			job.sleep("until it is ready", DAY);
+			return this.sent.add(to);
+		})));
+		this.workers.pass(HOUR.multipliedBy(2));
+		awaitTrue("select bool_and(state = 'waiting') from workhorse.job_run");
+		assertThat(this.jobs.issues().items()).isEmpty();
+		this.workers.pass(DAY);
 	}
 
 	private void schedule(Recurrence recurrence) {
