@@ -275,6 +275,24 @@ class NextStepsIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
+	void timedPauseEndsEarlierOrByItself(boolean earlier) throws Exception {
+		repair();
+		this.jobs.pause("default", this.workers.now().plus(HOUR), AUDIT);
+		deploy();
+		send("ada", OPTIONS);
+		read("paused", NextStep.PAUSED_UNTIL);
+		if (earlier) {
+			choose("Resume…");
+			confirm("Resume");
+		}
+		else {
+			this.workers.pass(DAY);
+		}
+		assertSent("ada");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
 	void queueThatItsBreakerOrAHandlerHasPausedResumesAfterTheRepair(boolean breaker) throws Exception {
 		this.provider = (breaker) ? this::fail : () -> {
 			throw RetryLaterException.pausingQueue("503", HOUR);
@@ -422,7 +440,7 @@ class NextStepsIntegrationTests {
 			"rate-limit-per-key, RATE_USED_UP, Rate per key" })
 	void limitOfALateQueueIsRaised(String limit, NextStep step, String field) throws Exception {
 		fallBehind(limit + "=1");
-		read("late", step, limit, 1);
+		read("late", step, limit, 1, "24h");
 		choose("View");
 		this.browser.click("Limits");
 		this.browser.click("Change limits…");
@@ -439,7 +457,6 @@ class NextStepsIntegrationTests {
 		send("bob", KEYED);
 		this.workers.pass(MINUTE);
 		read("late", NextStep.ORDERED, first);
-		choose("View");
 		follow(first);
 		this.browser.awaitText("The mail server is down");
 		repair();

@@ -20,12 +20,17 @@ final class MissingHandlers {
 		this.live = nodes.stream().filter(WorkerNode::alive).toList();
 	}
 
+	String summary(UnhandledType unhandled) {
+		String type = unhandled.type();
+		return (handling(type).isEmpty()) ? "No handler for " + type : "The queue of " + type + " is not served";
+	}
+
 	String nextStep(UnhandledType unhandled) {
 		if (this.live.isEmpty()) {
 			return NextStep.NO_WORKER.text();
 		}
 		String type = unhandled.type();
-		List<WorkerNode> handling = this.live.stream().filter((node) -> node.types().contains(type)).toList();
+		List<WorkerNode> handling = handling(type);
 		if (handling.isEmpty()) {
 			return suggestion(type, this.live.stream().map(WorkerNode::types)).map(NextStep.MISSPELT_TYPE::text)
 				.orElse(NextStep.NO_HANDLER.text());
@@ -34,6 +39,10 @@ final class MissingHandlers {
 		return suggestion(queue, handling.stream().map(WorkerNode::queues))
 			.map((similar) -> NextStep.MISSPELT_QUEUE.text(queue, similar))
 			.orElse(NextStep.UNSERVED_QUEUE.text(queue));
+	}
+
+	private List<WorkerNode> handling(String type) {
+		return this.live.stream().filter((node) -> node.types().contains(type)).toList();
 	}
 
 	private static Optional<String> suggestion(String name, Stream<List<String>> known) {

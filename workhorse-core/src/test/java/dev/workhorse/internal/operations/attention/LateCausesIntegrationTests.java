@@ -19,7 +19,7 @@ class LateCausesIntegrationTests extends AbstractFleetTests {
 
 		enqueueTwoAndWait();
 
-		assertThat(nextStep()).startsWith("Its rate-limit of 1 is used up.");
+		assertThat(nextStep()).startsWith("Its rate-limit of 1 is used up. That limit counts the starts in 24h.");
 	}
 
 	@Test
