@@ -632,6 +632,22 @@ class NextStepsIntegrationTests {
 		assertSent("team");
 	}
 
+	@Test
+	void scheduleWhoseWorkersAreAllDownIsNotOfferedForRemoval() throws Exception {
+		List<HandlerDefinition> release = List
+			.of(HandlerDefinition.of("digest", String.class, (none, job) -> this.sent.add("team"))
+				.recurring(Recurrence.every(DAY)));
+		this.workers.deploy(release);
+		awaitTrue("select count(*) = 1 from workhorse.recurring_job");
+		this.workers.stop();
+		this.workers.pass(DAY.plus(HOUR));
+		read("recurring", NextStep.SCHEDULE_OVERDUE);
+		choose("View");
+		assertThat(this.browser.awaitText("every 24h")).doesNotContain("No running node declares it", "Remove…");
+		this.workers.deploy(release);
+		assertSent("team");
+	}
+
 	private void loseTheSchedule() throws Exception {
 		deploy();
 		this.workers.pass(Duration.ofMinutes(5));
