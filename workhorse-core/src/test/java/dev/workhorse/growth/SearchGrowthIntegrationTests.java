@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 /**
  * Tests that a step of a search by node, or oldest first, stops at its bounds.
@@ -22,6 +23,8 @@ class SearchGrowthIntegrationTests extends AbstractGrowthTests {
 	private static final int JOBS = 20_100;
 
 	private static final JobSearch RUNNING_ON_NODE = JobSearch.of(JobFilter.all().in(JobState.RUNNING)).onNode("idle");
+
+	private static final JobSearch RARE_TYPE = JobSearch.of(JobFilter.all().ofType("rare"));
 
 	private static final List<JobSearch> SEARCHES = List.of(JobSearch.all().onNode("idle"),
 			JobSearch.all().onNode("idle").oldestFirst(), JobSearch.all().oldestFirst(),
@@ -38,6 +41,8 @@ class SearchGrowthIntegrationTests extends AbstractGrowthTests {
 				.isPositive()
 				.isLessThanOrEqualTo(small.get(i) + 1_000);
 		}
+		assertThat(blocksToTheEnd(RARE_TYPE.oldestFirst())).isPositive()
+			.isCloseTo(blocksToTheEnd(RARE_TYPE), withinPercentage(10));
 		assertThat(blocks(() -> assertThat(step(RUNNING_ON_NODE).next()).isNull())).isLessThan(100);
 	}
 
@@ -46,6 +51,11 @@ class SearchGrowthIntegrationTests extends AbstractGrowthTests {
 		long before = rowsSoFar();
 		assertThat(step(search).next()).as("the cursor of a step that stopped early").isNotNull();
 		return rowsSoFar() - before;
+	}
+
+	// One step must skim all jobs, and not only scan its 10,000.
+	private long blocksToTheEnd(JobSearch search) {
+		return blocks(() -> assertThat(step(search).next()).isNull());
 	}
 
 	private SearchStep step(JobSearch search) {
