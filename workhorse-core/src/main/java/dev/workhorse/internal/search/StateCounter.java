@@ -39,7 +39,7 @@ final class StateCounter {
 	 */
 	private static final Map<String, Set<String>> POOLS = Map.of("ready", Set.of("ready", "retrying"), "running",
 			Set.of("running", "ahead", "retrying"), "later", Set.of("scheduled", "waiting"), "behind",
-			Set.of("waiting"), "setback", Set.of("retrying"), "succeeded", Set.of("succeeded"), "failed",
+			Set.of("waiting"), "may-retry", Set.of("retrying"), "succeeded", Set.of("succeeded"), "failed",
 			Set.of("failed"), "superseded", Set.of("failed"), "cancelled", Set.of("cancelled"));
 
 	private static final int MAX_POOL = 10_000;

@@ -25,18 +25,18 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * Matches the jobs of one step against a text. A job also matches through the jobs that
  * it stems from, so finding a family takes no index and no second pass. Everything that
  * the step reads counts against one budget, whether it belongs to a job or to its
- * origins.
+ * ancestors.
  */
 final class TextMatcher {
 
-	private static final SqlStatement FIND_ORIGINS = SqlStatement.load(TextMatcher.class, "find-origins.sql");
+	private static final SqlStatement FIND_ANCESTORS = SqlStatement.load(TextMatcher.class, "find-ancestors.sql");
 
 	private static final SqlStatement READ_SEARCHED_JOBS = SqlStatement.load(TextMatcher.class,
 			"read-searched-jobs.sql");
 
 	private static final int MAX_LEVELS = 32;
 
-	/** The number of jobs whose origins are in memory at once. */
+	/** The number of jobs whose ancestors are in memory at once. */
 	private static final int SLICE = 1_000;
 
 	private final CallerTransaction transaction;
@@ -98,16 +98,16 @@ final class TextMatcher {
 		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(ids)).addValue("max_levels",
 				MAX_LEVELS);
 		Map<UUID, Link> links = new HashMap<>();
-		this.transaction.query(FIND_ORIGINS, values, Link::read).forEach((link) -> links.put(link.id(), link));
+		this.transaction.query(FIND_ANCESTORS, values, Link::read).forEach((link) -> links.put(link.id(), link));
 		return links;
 	}
 
-	// The job, followed by its origins.
+	// The job, followed by its ancestors.
 	private static List<UUID> lineage(UUID id, Map<UUID, Link> links) {
 		List<UUID> lineage = new ArrayList<>(List.of(id));
 		for (Link link = links.get(id); link != null
-				&& lineage.size() <= MAX_LEVELS; link = links.get(link.originId())) {
-			lineage.add(link.originId());
+				&& lineage.size() <= MAX_LEVELS; link = links.get(link.ancestorId())) {
+			lineage.add(link.ancestorId());
 		}
 		return lineage;
 	}
@@ -146,7 +146,7 @@ final class TextMatcher {
 		if (own.isPresent() || link == null) {
 			return own;
 		}
-		boolean inherited = lineage(id, links).stream().anyMatch((origin) -> ownMatch(origin).isPresent());
+		boolean inherited = lineage(id, links).stream().anyMatch((ancestor) -> ownMatch(ancestor).isPresent());
 		return (inherited) ? Optional.of((link.isChild()) ? "parent" : "emitter") : Optional.empty();
 	}
 
@@ -163,9 +163,9 @@ final class TextMatcher {
 	record Matches(Map<UUID, String> jobs, int examined) {
 	}
 
-	private record Link(UUID id, UUID originId, boolean isChild) {
+	private record Link(UUID id, UUID ancestorId, boolean isChild) {
 		static Link read(ResultSet row, int index) throws SQLException {
-			return new Link(row.getObject("id", UUID.class), row.getObject("origin_id", UUID.class),
+			return new Link(row.getObject("id", UUID.class), row.getObject("ancestor_id", UUID.class),
 					row.getBoolean("is_child"));
 		}
 	}

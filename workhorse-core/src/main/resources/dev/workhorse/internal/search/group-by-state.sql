@@ -55,7 +55,7 @@ run (pool, job_id, state, ahead, fence) as materialized (
   )
   union all
   (
-    select 'setback', job_id, state, ahead, fence
+    select 'may-retry', job_id, state, ahead, fence
     from workhorse.job_run
     where
       \ir ../operations/query/may-retry.part.sql
@@ -65,7 +65,7 @@ run (pool, job_id, state, ahead, fence) as materialized (
 ),
 labeled (pool, label, job_id) as (
   select
-    pool, case when pool = 'setback' then 'none' when state = 'running' and ahead then 'ahead' else concat(state) end,
+    pool, case when pool = 'may-retry' then 'none' when state = 'running' and ahead then 'ahead' else concat(state) end,
     job_id
   from run
   union all

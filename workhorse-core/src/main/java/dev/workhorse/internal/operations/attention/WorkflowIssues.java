@@ -30,9 +30,9 @@ final class WorkflowIssues {
 			.filter(Issue::isError)
 			.flatMap((issue) -> issue.details(QueuePause.class).map(QueuePause::queue).stream())
 			.collect(Collectors.toSet());
-		Stuck stuck = open.stuck(allReadyServed, (hold) -> switch (hold.kind()) {
+		Stuck stuck = open.stuck(allReadyServed, (reason) -> switch (reason.kind()) {
 			case "postponed", "lingering-handler" -> true;
-			case "paused" -> !outages.contains(hold.queue());
+			case "paused" -> !outages.contains(reason.queue());
 			default -> false;
 		});
 		int workflows = stuck.workflows().items().size();

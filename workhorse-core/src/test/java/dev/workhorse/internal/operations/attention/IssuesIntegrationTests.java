@@ -79,7 +79,7 @@ class IssuesIntegrationTests extends AbstractRecoveryTests {
 	}
 
 	@Test
-	void queueIsLateOnlyAfterTheLingerOfItsBatches() {
+	void queueIsLateOnlyAfterItsBatchLinger() {
 		Workhorse worker = database.builder()
 			.workOn("mail", 1)
 			.lease(Duration.ofMinutes(10))

@@ -35,13 +35,13 @@ const times = (count) => (count > 1 ? many(count, 'time') : 'once');
 export function retrying(group) {
   const { type, errorName, jobs, highestAttempt, highestPostponements: postponements, firstAt, latestJob, nextAttemptAt, failedAttempts } = group;
   const filter = { retrying: 'true', type, errorType: errorName };
-  const setbacks = [highestAttempt > 0 && `failed ${times(highestAttempt)}`, postponements > 0 && `been postponed ${times(postponements)}`].filter(Boolean);
+  const facts = [highestAttempt > 0 && `failed ${times(highestAttempt)}`, postponements > 0 && `been postponed ${times(postponements)}`].filter(Boolean);
   // The two figures of a group may come from different jobs.
-  const mixed = jobs > 1 && setbacks.length > 1;
+  const mixed = jobs > 1 && facts.length > 1;
   const who = (jobs === 1 && 'It') || (mixed && 'One job') || (Math.max(highestAttempt, postponements) > 1 && 'The worst job') || 'Each job';
   return {
     after: html`<br /><${ErrorText} ...${group} />`,
-    details: html`Since <${Time} at=${firstAt} />. ${who} has ${setbacks.join(mixed ? ', and one has ' : ' and ')} so far.${
+    details: html`Since <${Time} at=${firstAt} />. ${who} has ${facts.join(mixed ? ', and one has ' : ' and ')} so far.${
       nextAttemptAt && html` The next attempt starts at <${Time} at=${nextAttemptAt} />.`} <${JobLink} id=${latestJob}>Latest ${highestAttempt > 0 ? 'failure' : 'postponement'}<//>`,
     figure: highestAttempt > 0 && html`<${FailedAttempts} values=${failedAttempts} />`,
     buttons: html`<a class="button" href=${link('jobs', null, filter)}>View</a>

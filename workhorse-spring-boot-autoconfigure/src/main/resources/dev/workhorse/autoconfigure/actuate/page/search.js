@@ -140,11 +140,11 @@ export function useSearch(criteria, update) {
    * @param {boolean} quiet Keeps the old rows until the new ones are complete.
    */
   async function run(from, quiet) {
-    const turn = current.current = Symbol();
+    const request = current.current = Symbol();
     const began = Date.now();
     for (let state = from; state.status === 'searching';) {
       state = await step(criteria, state);
-      if (current.current !== turn) {
+      if (current.current !== request) {
         return;
       }
       const replaces = state.status !== 'searching' || state.scanned > MAX_LIVE_SCAN;

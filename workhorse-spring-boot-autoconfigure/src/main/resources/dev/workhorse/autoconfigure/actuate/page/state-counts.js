@@ -53,15 +53,15 @@ export function useCounts(filter, update) {
   const criteria = without(filter, 'after', ...STATE_CRITERIA);
   const key = JSON.stringify(criteria);
   const [answer, setAnswer] = useState({});
-  const life = useRef({ turn: null, restUntil: 0 }).current;
+  const life = useRef({ request: null, restUntil: 0 }).current;
 
   async function load() {
-    const turn = life.turn = Symbol();
+    const request = life.request = Symbol();
     const began = Date.now();
     const counts = await countByState(criteria).then(({ states, ...others }) => ({ ...states, ...others }), () => undefined);
-    if (life.turn === turn) {
+    if (life.request === request) {
       // A slow database is asked less often.
-      Object.assign(life, { turn: null, restUntil: Date.now() + 10 * (Date.now() - began) });
+      Object.assign(life, { request: null, restUntil: Date.now() + 10 * (Date.now() - began) });
       setAnswer({ key, counts });
     }
   }
@@ -70,13 +70,13 @@ export function useCounts(filter, update) {
     load();
     refreshes.addEventListener('refresh', load);
     return () => {
-      life.turn = null;
+      life.request = null;
       refreshes.removeEventListener('refresh', load);
     };
   }, [key]);
 
   useEffect(() => {
-    if (update && !life.turn && Date.now() > life.restUntil) {
+    if (update && !life.request && Date.now() > life.restUntil) {
       load();
     }
   }, [update]);

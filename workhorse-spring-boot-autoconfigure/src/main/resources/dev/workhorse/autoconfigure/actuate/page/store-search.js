@@ -26,10 +26,10 @@ function useLookup() {
    * @param {'assign' | 'replace'} open A link replaces this page, so that Back leaves the application.
    */
   async function find(id, open = 'assign') {
-    const turn = latest.current = Symbol();
+    const request = latest.current = Symbol();
     setLookup({ busy: true });
     const result = await get(`jobs/${id.trim()}`, { store: ALL_STORES }).then((found) => ({ found }), (error) => ({ error }));
-    if (latest.current === turn) {
+    if (latest.current === request) {
       setLookup(result);
       const { found } = /** @type {{ found?: Found }} */ (result);
       if (found?.items.length === 1 && found.unavailable.length === 0) {

@@ -48,10 +48,10 @@ function columnsOf({ from, until, stepSeconds }) {
   ];
 }
 
-const setbacks = (/** @type {Row} */ row) => row.failed + row.failedAttempts + row.postponements;
+const troubles = (/** @type {Row} */ row) => row.failed + row.failedAttempts + row.postponements;
 
 /** @type {(one: Row, other: Row) => number} */
-const worstFirst = (one, other) => Math.sign(other.failed) - Math.sign(one.failed) || setbacks(other) - setbacks(one)
+const worstFirst = (one, other) => Math.sign(other.failed) - Math.sign(one.failed) || troubles(other) - troubles(one)
   || other.succeeded - one.succeeded;
 
 /** @param {{ row: Row, column: Column, jobsOf: (row: Row, criteria?: Record<string, string>) => string }} props */

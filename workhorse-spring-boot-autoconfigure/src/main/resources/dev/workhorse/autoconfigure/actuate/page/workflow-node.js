@@ -19,7 +19,7 @@ const ENDED = ['succeeded', 'failed', 'cancelled', 'removed'];
 const LIVE = ['retrying', 'running', 'ready', 'scheduled', 'waiting'];
 
 /** @type {Record<string, string>} */
-const UNHELD = { scheduled: 'It is not due yet.', ready: 'It is waiting for its turn.' };
+const WITHOUT_BLOCKED_REASON = { scheduled: 'It is not due yet.', ready: 'It is waiting for its turn.' };
 
 /** @type {Record<string, string>} */
 const RELATIONS = { after: 'after success of', 'after-end': 'after any end of', member: 'callback of', child: 'child of' };
@@ -54,8 +54,8 @@ function nameOf({ type, parts }) {
  */
 export const Reason = ({ job }) => html`
   ${job.errorType ? html`<p class="reason"><${ErrorText} ...${job} /></p>` : job.errorMessage && html`<p class="reason">Reason: ${job.errorMessage}</p>`}
-  ${(job.holds.length > 0 || job.state in UNHELD) && html`
-    <p class="reason">${job.holds.length > 0 ? Why(job) : UNHELD[job.state]}</p>`}`;
+  ${(job.holds.length > 0 || job.state in WITHOUT_BLOCKED_REASON) && html`
+    <p class="reason">${job.holds.length > 0 ? Why(job) : WITHOUT_BLOCKED_REASON[job.state]}</p>`}`;
 
 /** @param {{ parts: Part[] }} props */
 export const StateBar = ({ parts }) => html`

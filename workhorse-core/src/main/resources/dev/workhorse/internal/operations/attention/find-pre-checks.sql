@@ -11,4 +11,4 @@ select
   ) >=
     \ir ../query/blocker-age.part.sql
   as old_snapshot,
-  \ir signs.part.sql
+  \ir pre-checks.part.sql

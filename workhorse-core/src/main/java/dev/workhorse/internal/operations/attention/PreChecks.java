@@ -27,19 +27,19 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * @param oldSnapshot whether a snapshot is old enough to hold vacuum back
  * @param workflows whether jobs may wait for other jobs
  */
-record Signs(Instant now, boolean failed, boolean retrying, boolean ready, boolean overdue,
+record PreChecks(Instant now, boolean failed, boolean retrying, boolean ready, boolean overdue,
 		@Nullable Instant runningSince, boolean chains, boolean irregularSchedules, boolean pauses, boolean lingering,
 		boolean recurring, boolean oldSnapshot, boolean workflows) {
 
-	private static final SqlStatement FIND_SIGNS = SqlStatement.load(Signs.class, "find-signs.sql");
+	private static final SqlStatement FIND_PRE_CHECKS = SqlStatement.load(PreChecks.class, "find-pre-checks.sql");
 
-	private static final SqlStatement FIND_SIGNS_WITHOUT_SESSIONS = SqlStatement.load(Signs.class,
-			"find-signs-without-sessions.sql");
+	private static final SqlStatement FIND_PRE_CHECKS_WITHOUT_SESSIONS = SqlStatement.load(PreChecks.class,
+			"find-pre-checks-without-sessions.sql");
 
-	static Signs find(CallerTransaction transaction, boolean sessionsVisible) {
-		return transaction.query((sessionsVisible) ? FIND_SIGNS : FIND_SIGNS_WITHOUT_SESSIONS,
+	static PreChecks find(CallerTransaction transaction, boolean sessionsVisible) {
+		return transaction.query((sessionsVisible) ? FIND_PRE_CHECKS : FIND_PRE_CHECKS_WITHOUT_SESSIONS,
 				new MapSqlParameterSource("stalled_ms", StoppedWork.STALLED.toMillis()),
-				(row, index) -> new Signs(SqlValues.instant(row, "at"), row.getBoolean("failed"),
+				(row, index) -> new PreChecks(SqlValues.instant(row, "at"), row.getBoolean("failed"),
 						row.getBoolean("retrying"), row.getBoolean("ready"), row.getBoolean("overdue"),
 						SqlValues.instantOrNull(row, "running_since"), row.getBoolean("chains"),
 						row.getBoolean("irregular_schedules"), row.getBoolean("pauses"), row.getBoolean("lingering"),

@@ -1,7 +1,7 @@
--- Like find-signs.sql, for a role that may not look at other sessions.
+-- Like find-pre-checks.sql, for a role that may not look at other sessions.
 -- Locks: none.
 -- Indexes: job_outcome_pending_idx, job_run_setback_idx, job_run_ready_idx, job_run_scheduled_idx, job_run_running_idx,
 -- event_pending_idx, follow_up_noted_idx, link_notice_noted_idx, job_waiter_check_idx, job_outcome_finished_idx.
 select
   false as old_snapshot,
-  \ir signs.part.sql
+  \ir pre-checks.part.sql

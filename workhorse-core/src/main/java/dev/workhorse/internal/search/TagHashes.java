@@ -10,9 +10,9 @@ import java.util.UUID;
  * Hashes a tag, a key or a text that an erasure must recognize later, as the function
  * {@code origin_mark} does.
  */
-final class Marks {
+final class TagHashes {
 
-	private Marks() {
+	private TagHashes() {
 	}
 
 	static long of(UUID salt, String kind, String value) {
