@@ -1,4 +1,4 @@
-# Which of the shipped alerts fire, and when, for nodes without the label application.
+# Checks which of the shipped alerts fire, and when, for nodes without the label application.
 rule_files:
   - ../../docs/operating/alerts.yml
 

@@ -1,4 +1,4 @@
-# What the dashboard's queries and those for autoscaling return. record-queries.awk describes the series.
+# Checks the results of the dashboard's queries and of those for autoscaling. record-queries.awk describes the series.
 rule_files:
   - ../../target/alerts/queries.yml
 

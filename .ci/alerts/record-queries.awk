@@ -8,7 +8,7 @@ function record(name, labels, query) {
 	printf "      - record: %s\n        labels: {%s}\n        expr: %s\n", name, labels, query
 }
 
-# A string of JSON is one of YAML, too, so it keeps its quotes.
+# A JSON string is also a valid YAML string, so it keeps its quotes.
 function value(    text) {
 	text = $0
 	sub(/^[^:]*: /, "", text)

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ErrorCounts {
 
-	/** As in {@code sum_errors.sql}. */
+	/** Must match the limit in {@code sum_errors.sql}. */
 	static final int MAX_NAMES = 10;
 
 	private static final String OTHERS = "";

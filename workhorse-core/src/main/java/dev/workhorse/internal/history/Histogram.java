@@ -18,12 +18,12 @@ final class Histogram {
 
 	private static final int BUCKETS_PER_DOUBLING = 4;
 
-	/** Begins at 35 days. */
+	/** The last bucket begins at 35 days. */
 	private static final int LAST_BUCKET = 127;
 
 	private static final double NANOS_PER_MILLI = 1e6;
 
-	/** Ends with the last bucket that is not empty. */
+	/** The array ends with the last bucket that is not empty. */
 	private long[] counts = new long[0];
 
 	static Histogram parse(String digits) {

@@ -21,7 +21,7 @@ public final class HistoryCounter implements AttemptFailureListener {
 	/** Further types are counted as {@link #UNNAMED}. */
 	static final int MAX_TYPES = 1_000;
 
-	/** No job has this type. */
+	/** Stands for all types beyond {@link #MAX_TYPES}. No real job has this type. */
 	static final String UNNAMED = "";
 
 	/** A tally is read and changed only under the map's lock for its type. */
@@ -119,7 +119,7 @@ public final class HistoryCounter implements AttemptFailureListener {
 	}
 
 	/**
-	 * Make room for other types than those seen so far.
+	 * Forget the types seen so far, so that new types can be counted by name again.
 	 */
 	void forgetTypes() {
 		this.namedTypes.clear();

@@ -26,8 +26,9 @@ public final class HistoryRetention {
 	}
 
 	/**
-	 * Fold one batch of old minutes, and remove one of old hours. Only one node may do
-	 * that at a time.
+	 * Fold one batch of old minutes, and remove one batch of old hours. Only one node may
+	 * call
+	 * this method at a time.
 	 * @return the number of rows in the larger batch
 	 */
 	public static int shrink(SchemaJdbc jdbc, int maxRows) {

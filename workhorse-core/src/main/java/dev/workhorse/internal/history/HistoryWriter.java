@@ -37,8 +37,8 @@ public final class HistoryWriter {
 	}
 
 	/**
-	 * Store what was counted since the last time. Counts that cannot be stored wait for
-	 * the next time, and keep their minute.
+	 * Store the counts since the last call. Counts that cannot be stored wait for the
+	 * next call, and keep their minute.
 	 */
 	public synchronized void store() {
 		storeTaken();

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
 /**
- * The whole steps of which a report consists.
+ * The period of a report, widened to whole minutes or hours (steps).
  *
  * @param from when the first step begins
  * @param until when the last step ends

@@ -13,7 +13,7 @@ import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.JobSearch;
 
 /**
- * Decides which stored jobs an erasure selects, and which merely look alike.
+ * Decides which stored jobs an erasure selects, and which only contain a similar text.
  */
 public final class ErasureScanner {
 

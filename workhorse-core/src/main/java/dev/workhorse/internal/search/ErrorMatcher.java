@@ -26,10 +26,10 @@ final class ErrorMatcher {
 	private static final SqlStatement READ_SEARCHED_ERRORS = SqlStatement.load(ErrorMatcher.class,
 			"read-searched-errors.sql");
 
-	/** The page shows as many for a job. */
+	/** The number of errors that the page shows for a job. */
 	private static final int MAX_ERRORS = 25;
 
-	/** The parts of a stack trace that are no message: classes and frames. */
+	/** The parts of a stack trace that are not messages: classes and frames. */
 	private static final Pattern CODE = Pattern.compile("^\\S+|\n\tat .*|\nCaused by: \\S+");
 
 	private final CallerTransaction transaction;

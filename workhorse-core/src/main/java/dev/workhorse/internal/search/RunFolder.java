@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Folds the occurrences among the matches of a search step. Folds do not count against
+ * Folds the matches of a search step: the runs of one recurring job that have the same
+ * state share one row, called a fold. Folds do not count against
  * the size of the step, so that many schedules cannot crowd out the other jobs.
  */
 final class RunFolder {
@@ -41,7 +42,7 @@ final class RunFolder {
 		Rows rows = new Rows(Bounds.page(max));
 		JobScanner.Scan scan = this.skimmer.step(search, after);
 		List<UUID> ids = scan.ids();
-		// Most steps are full after their first few matches.
+		// Takes the matches in two parts, because the first part usually fills the step.
 		int few = Math.min(ids.size(), max + MAX_FOLDS);
 		boolean tookAll = take(ids.subList(0, few), rows) && take(ids.subList(few, ids.size()), rows);
 		return new FoundStep(describe(rows, search, scan), (tookAll) ? scan.lastId() : rows.last, scan.scanned());

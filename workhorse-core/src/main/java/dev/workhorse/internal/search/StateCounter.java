@@ -25,8 +25,9 @@ import dev.workhorse.operations.JobSearch;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Counts the jobs of a search by state. If one step completes the search, it counts that.
- * Otherwise it also reads a pool of jobs from the index of each state, so that a rare
+ * Counts the jobs of a search by state. If one step completes the search, its matches are
+ * counted. Otherwise the counter also reads a bounded list of jobs (a pool) from the
+ * index of each state, so that a rare
  * state is exact among a million other jobs. {@link JobScanner} decides what matches.
  */
 final class StateCounter {
@@ -35,7 +36,7 @@ final class StateCounter {
 
 	/**
 	 * The labels that need each pool of the statement. A postponed job that is due again
-	 * is retrying, but not among the setbacks.
+	 * is retrying, but is not in the pool {@code may-retry}.
 	 */
 	private static final Map<String, Set<String>> POOLS = Map.of("ready", Set.of("ready", "retrying"), "running",
 			Set.of("running", "ahead", "retrying"), "later", Set.of("scheduled", "waiting"), "behind",
@@ -45,7 +46,8 @@ final class StateCounter {
 	private static final int MAX_POOL = 10_000;
 
 	/**
-	 * A larger pool cannot give an exact count, so only so many of its jobs are filtered.
+	 * A pool above {@link #MAX_POOL} cannot give an exact count, so only this many of its
+	 * jobs are filtered.
 	 */
 	private static final int SAMPLE = 1_000;
 

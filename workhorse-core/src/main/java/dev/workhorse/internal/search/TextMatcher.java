@@ -22,8 +22,9 @@ import org.springframework.jdbc.core.ResultSetExtractor;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Matches the jobs of one step against a text. A job also matches through the jobs that
- * it stems from, so finding a family takes no index and no second pass. Everything that
+ * Matches the jobs of one step against a text. A job also matches through its ancestors,
+ * which are its parent or emitter and theirs, so finding descendants takes no index and
+ * no second pass. Everything that
  * the step reads counts against one budget, whether it belongs to a job or to its
  * ancestors.
  */
@@ -81,8 +82,8 @@ final class TextMatcher {
 	}
 
 	/**
-	 * Return the jobs that have the text themselves, each with its field, whatever it
-	 * takes to read them.
+	 * Return the jobs that have the text themselves, each with its field, even if reading
+	 * them exceeds the budget.
 	 */
 	Map<UUID, String> ownMatches(List<UUID> ids) {
 		Set<UUID> wanted = new LinkedHashSet<>(ids);

@@ -6,7 +6,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Decides whether a text that was found in a longer one stands on its own there. White
+ * Decides whether a text that was found in a longer one consists of whole words there.
+ * White
  * space has been folded to single spaces.
  */
 enum WordBounds {
@@ -27,7 +28,8 @@ enum WordBounds {
 	},
 
 	/**
-	 * For the lookalikes of an erasure: like {@link #LOOSE}, but a word may end anywhere
+	 * For the similar jobs that an erasure shows but does not select: like {@link
+	 * #LOOSE}, but a word may end anywhere
 	 * in a script without spaces.
 	 */
 	WIDE {
@@ -111,7 +113,8 @@ enum WordBounds {
 				&& Character.isLetterOrDigit(text.codePointAt(index));
 	}
 
-	// These count only at the edge of a word, because a name may have an apostrophe.
+	// These characters separate words only at the edge of a word, because a name may have
+	// an apostrophe.
 	private static boolean isQuote(char character) {
 		int type = Character.getType(character);
 		return character == '\'' || character == '`' || type == Character.INITIAL_QUOTE_PUNCTUATION

@@ -1,4 +1,5 @@
--- Ends an insert into type_history as history: adds the figures, histograms included, to a row that exists.
+-- The conflict clause for "insert into type_history as history". It adds the figures, histograms included, to a row
+-- that exists.
 on conflict (minutes, at, type) do update
 set accepted = history.accepted + excluded.accepted,
     repeated = history.repeated + excluded.repeated,

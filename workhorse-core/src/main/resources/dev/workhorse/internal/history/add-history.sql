@@ -1,5 +1,5 @@
--- Adds a node's figures to those of one minute. The node took them :age_ms ago, just after a minute had ended, so their
--- minute is that of 30 seconds earlier.
+-- Adds a node's figures to those of one minute. The node took them :age_ms ago, just after a minute had ended, so they
+-- belong to the minute that was current 30 seconds before they were taken.
 -- Also keeps the longest run of each type.
 -- Locks: the rows of that minute, then the longest runs, each in index order.
 -- Indexes: type_history_pk, longest_run_pk.

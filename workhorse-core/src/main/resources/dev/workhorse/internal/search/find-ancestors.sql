@@ -1,4 +1,4 @@
--- Finds the parent or emitter of each given job, and theirs in turn, up to :max_levels.
+-- Finds the parent or emitter of each given job, and their ancestors, up to :max_levels.
 -- Locks: none.
 -- Indexes: job_pk.
 with recursive link as (

@@ -1,4 +1,5 @@
--- Returns those of the given jobs that are occurrences and are not running, each with the fold that it belongs to.
+-- Returns those of the given jobs that are occurrences and are not running, each with the name of its fold. The jobs of
+-- one fold share a row in the list.
 -- Failures fold only with those of the same class, so that no error hides behind another.
 -- Locks: none.
 -- Indexes: job_pk, job_outcome_pk, job_run_pk.

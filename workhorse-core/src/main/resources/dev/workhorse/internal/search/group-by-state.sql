@@ -1,7 +1,8 @@
--- Groups jobs by where they were found and by their label: a state, or ahead for a job that is claimed ahead. A job
--- that is retrying has that label, too. It reads the given jobs, and up to :max_jobs from the index of each state.
--- The pool setback only adds candidates for that, and has the label none.
--- With :candidates, it returns the ids, and saves finding out which jobs are retrying.
+-- Groups jobs by the index that they were read from (pool) and by their label: a state, or ahead for a prefetched job.
+-- A job that is retrying also has the label retrying.
+-- It reads the given jobs, and up to :max_jobs from the index of each state.
+-- The pool may-retry only adds candidates for the label retrying, and has the label none itself.
+-- With :candidates, it returns the ids, and does not check which jobs are retrying.
 -- Locks: none.
 -- Indexes: job_run_pk, job_outcome_pk, job_run_ready_idx, job_run_running_idx, job_run_scheduled_idx,
 -- job_run_after_uq, job_run_setback_idx, job_outcome_finished_idx, job_outcome_kept_idx, job_event_pk.

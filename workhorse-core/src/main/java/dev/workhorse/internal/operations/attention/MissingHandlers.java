@@ -10,7 +10,7 @@ import dev.workhorse.operations.WorkerNode;
 
 /**
  * Says what to do about due jobs that no live node would take. A name may be misspelled,
- * so it suggests the closest one that a node knows.
+ * so the advice suggests the closest name that a node knows.
  */
 final class MissingHandlers {
 

@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Says which kinds of issue are worth a query.
+ * Cheap checks, made in one statement, that say which kinds of issue are possible. The
+ * other kinds need no query.
  *
  * @param now the time of the database
- * @param failed whether there may be an open dead letter
+ * @param failed whether a dead letter may need attention
  * @param retrying whether a live job has used an attempt, or may have been postponed
  * @param ready whether a job is ready
  * @param overdue whether due work may have stalled
@@ -22,7 +23,7 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * @param irregularSchedules whether a recurring job may be unsuccessful, paused or no
  * longer declared
  * @param pauses whether a queue may be paused
- * @param lingering whether a handler may linger
+ * @param lingering whether there may be a lingering handler
  * @param recurring whether there is a recurring job
  * @param oldSnapshot whether a snapshot is old enough to hold vacuum back
  * @param workflows whether jobs may wait for other jobs

@@ -14,7 +14,8 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
  * Tells whether a backlog shrinks as fast as the queue's rate limits allow. It counts the
- * starts, because a job's holds cannot tell: a rate is not used up between two claims.
+ * starts, because a job's blocked reasons are unreliable here: between two claims, a rate
+ * briefly has capacity again.
  */
 final class RatePace {
 

@@ -31,7 +31,10 @@ final class RecentSuccesses {
 
 	private static final int MAX_NEARBY = 2_500;
 
-	/** Failures of more types at once are an outage. */
+	/**
+	 * If more groups begin to fail at once, an outage is likely, so they are not
+	 * examined.
+	 */
 	private static final int MAX_NEW_GROUPS = 3;
 
 	private final CallerTransaction transaction;
@@ -85,7 +88,8 @@ final class RecentSuccesses {
 	 *
 	 * @param type the job type
 	 * @param successes how many there must be
-	 * @param since the latest must not be older than this, or than three minutes
+	 * @param since the latest success must be in this minute or later, or in the last
+	 * three minutes
 	 */
 	record Expected(String type, long successes, Instant since) {
 	}

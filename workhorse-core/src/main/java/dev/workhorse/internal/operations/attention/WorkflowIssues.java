@@ -20,8 +20,9 @@ final class WorkflowIssues {
 	}
 
 	/**
-	 * Find them.
-	 * @param retriesFail whether any retries are an error; otherwise waiting for one is
+	 * Find the stuck workflows.
+	 * @param retriesFail whether any retries are an error; otherwise waiting for a retry
+	 * is
 	 * only a warning
 	 */
 	static Excerpt<Issue> find(OpenWorkflows open, List<Issue> queueIssues, boolean retriesFail) {

@@ -1,4 +1,4 @@
--- Returns how long jobs may linger for a batch on the live nodes, for each queue of a node with such a handler.
+-- Returns the longest batch linger for each queue of a live node that has a batch handler with a linger.
 -- Locks: none.
 -- Indexes: none; it scans worker, which is small.
 select served.queue, max(cast(handler.value ->> 'lingerMs' as bigint)) as linger_ms

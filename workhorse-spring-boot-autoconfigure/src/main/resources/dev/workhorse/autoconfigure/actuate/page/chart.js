@@ -12,7 +12,7 @@ import { axisOf, stepName, stepsOf, ticks } from './period.js';
 
 const HEIGHT = 100;
 
-/** With more steps, bars are too thin for gaps. */
+/** With more steps than this, bars are too thin to have gaps between them. */
 const DENSE = 100;
 
 /** One failure among thousands must still be seen. */
@@ -30,11 +30,11 @@ const line = (values, top) => values.map((value, step) => (value == null ? ''
   : `${values[step - 1] == null ? 'M' : 'L'}${point(step, value, top)}`)).join('');
 
 /**
- * Draws a line, and dots for the values that it cannot join. Jobs that arrive one by one have only those.
+ * Draws a line, and dots for the values that it cannot join. If jobs arrive rarely, the chart has only dots.
  * @param {{ series: Series, top: number }} props
  */
 function Line({ series: { kind, values, lastIsPartial }, top }) {
-  // A count would seem to fall in a step that is not over.
+  // The last step is not over, so its count would look like a drop.
   const joined = lastIsPartial ? values.slice(0, -1) : values;
   const isAlone = (/** @type {number} */ step) => (step === joined.length ? Boolean(values[step])
     : joined[step - 1] == null && joined[step + 1] == null);

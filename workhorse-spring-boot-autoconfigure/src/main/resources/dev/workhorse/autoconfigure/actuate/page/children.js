@@ -25,7 +25,7 @@ export function Children({ parent, counts: byState, retrying, countsCapped, item
   const counts = { ...byState, retrying, scheduled: (byState.scheduled ?? 0) - retrying };
   const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
   const done = counts.succeeded ?? 0;
-  // Among many children, a sample of the successful ones says nothing.
+  // Among many children, a sample of the successful ones is not worth showing.
   const shown = items.filter(({ state }) => !capped || state !== 'succeeded');
   return total > 0 && html`
     <section>

@@ -20,7 +20,7 @@ import { many } from './format.js';
  */
 
 /**
- * A store that only has lookalikes is shown, but has nothing to confirm.
+ * A store whose jobs only have a similar text is shown, but has nothing to confirm.
  * @param {Part} part
  */
 const hasWork = ({ count }) => !count.done || count.recurringJobs.length > 0;

@@ -1,4 +1,4 @@
-// Lists the keys that erased jobs go on holding, and frees them after the erasure.
+// Lists the keys that erased jobs still own, and frees them after the erasure.
 
 import { html, useState } from './preact.js';
 import { get, post } from './api.js';

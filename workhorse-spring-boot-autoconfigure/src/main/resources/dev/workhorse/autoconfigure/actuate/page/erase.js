@@ -24,7 +24,7 @@ import { storeQuery } from './store.js';
 const REMOVE = 'remove/';
 
 /**
- * Whether a filter can stand for one person. The page does not offer to erase a whole queue.
+ * Whether a filter can select one person's jobs. The page does not offer to erase a whole queue.
  * @param {Criteria} filter
  */
 export const mayErase = ({ q, tag, ids, onlyInErrors }) => Boolean(q || tag || ids) && !onlyInErrors;
@@ -81,7 +81,7 @@ export function ErasureDetails({ count, criteria: { q } }) {
 export const HiddenPayloads = () => html`<p class="warning">Payloads are hidden from you, so jobs that have the text only there are not erased.</p>`;
 
 /**
- * Says what holds for every erasure, and keeps the text out of the form's reason.
+ * Shows the notes that apply to every erasure, and keeps the text out of the form's reason.
  * @param {{ criteria: Criteria }} props
  */
 export function ErasureNotes({ criteria: { q } }) {

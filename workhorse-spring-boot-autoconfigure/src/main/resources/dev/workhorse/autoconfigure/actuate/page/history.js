@@ -27,7 +27,7 @@ const DAYS_KEPT = 8;
 
 const [SECOND, MINUTE, HOUR, DAY] = [1000, 60_000, 3_600_000, 86_400_000];
 
-/** The half of each is a round time too. */
+/** Half of each value is also a round time. */
 const ROUND_TIMES = [
   10, 20, 50, 100, 200, 500, ...[1, 2, 4, 10, 20, 40].flatMap((times) => [times * SECOND, times * MINUTE]),
   ...[1, 2, 4, 8, 12].map((hours) => hours * HOUR), DAY].sort((one, other) => one - other);

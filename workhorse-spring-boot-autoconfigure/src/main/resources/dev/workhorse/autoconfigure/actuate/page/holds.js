@@ -1,4 +1,4 @@
-// Says what keeps a job from running. Every view takes these words from here.
+// Describes the reasons why a job is blocked, which the endpoint calls holds. Every view uses these texts.
 
 import { html } from './preact.js';
 import { many, number } from './format.js';

@@ -11,7 +11,7 @@ import { mayAct } from './question.js';
 /** @typedef {{ filter: Criteria, items: Hit[], complete: boolean, done: boolean, counts?: import('./state-counts.js').Counts }} Found */
 
 /**
- * The states of the jobs that an action can still change. A fold may have others than its newest run.
+ * The states of the jobs that an action can still change. The older runs of a folded row may be in other states than its newest run.
  * @param {Hit[]} jobs
  */
 const statesOf = (jobs) => jobs
@@ -48,7 +48,7 @@ export function JobActions({ found, picked, clear }) {
   const unlisted = useUnlisted(mayAct && mayErase(criteria) && found.done && found.items.length === 0 ? criteria : undefined);
   const actions = mayAct && (selects || Object.keys(criteria).length > 0) ? applicable(found, picked, unlisted) : [];
   const scope = selects ? { ...criteria, ids: picked.map(({ id }) => id).join(',') } : criteria;
-  // An erasure takes no search in errors, and the selected rows need none.
+  // An erasure does not accept a search in errors, and selected rows are identified by their ids.
   const scopeOf = (/** @type {string} */ action) => (action === 'erase' && scope.onlyInErrors ? without(scope, 'q', 'onlyInErrors') : scope);
   const buttons = actions.map((action) => html`<${BulkButton} key=${action} action=${action} filter=${scopeOf(action)} onDone=${clear} />`);
   if (selects) {

@@ -33,13 +33,13 @@ function entered(form) {
 }
 
 /**
- * Shows each criterion that the counts by state do not, as a link that removes it.
+ * Shows each criterion, except the state that the counts show, as a link that removes it.
  * @param {{ filter: Criteria }} props
  */
 function ActiveCriteria({ filter }) {
   const criteria = Object.entries(without(filter, 'after', 'oldestFirst', ...(selectedState(filter) ? STATE_CRITERIA : [])));
   const list = useRef(null);
-  // The link is about to go, and would take the focus with it.
+  // The link is about to be removed, and the focus would be lost.
   const keepFocus = () => list.current.focus({ preventScroll: true });
   return html`
     <div class="job-criteria" role="group" aria-label="Active filters" tabindex="-1" ref=${list} onClick=${keepFocus}>
@@ -52,7 +52,7 @@ function ActiveCriteria({ filter }) {
 }
 
 /**
- * Offers the names of the known nodes. It takes others, too, because failures outlast their node.
+ * Offers the names of the known nodes. The field also accepts other names, because failures outlast their node.
  * @param {{ filter: Criteria }} props
  */
 function NodeField({ filter }) {

@@ -18,7 +18,7 @@ import { refreshes } from './refresh.js';
 
 const PAGE_SIZE = 50;
 
-/** Including folds. */
+/** The most rows of a page, including folds. A fold is one row for several runs of a recurring job. */
 const MAX_ROWS = 200;
 
 /** A search that takes no more milliseconds is repeated with every update of the page. */
@@ -96,7 +96,8 @@ function append(rows, found, oldestFirst) {
 const freeRows = (rows) => PAGE_SIZE - rows.filter(({ foldedRuns }) => !foldedRuns).length;
 
 /**
- * Folds take no rows from other jobs. But a page that has enough jobs in folds ends while it can still be kept up to date.
+ * Folds do not count against the page size. But if they contain a page of jobs, the search ends at MAX_LIVE_SCAN, so that the list can still be
+ * updated.
  * @param {Hit[]} rows
  * @param {number} scanned
  */

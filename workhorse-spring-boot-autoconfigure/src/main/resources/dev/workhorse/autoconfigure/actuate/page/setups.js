@@ -26,7 +26,7 @@ const MAX_NAMES = 10;
 const UNITS = Object.entries({ d: 86_400_000, h: 3_600_000, min: 60_000, s: 1000 });
 
 /**
- * Not rounded, or different times could look the same.
+ * Does not round, because different times could then look the same.
  * @param {number} millis
  */
 function exactly(millis) {

@@ -15,7 +15,7 @@ const MAX_ROWS = 14;
 /** A wait to start gets no row if it is shorter than this many milliseconds, and than this share of all time. */
 const BRIEF = { time: 1000, share: 0.05 };
 
-/** Up to so many spans of a kind keep their own rows, and so do as many that stand out among more. */
+/** Up to this many spans of a kind get their own rows. If there are more, only this many unusual ones do. */
 const FEW = 3;
 
 /** For each kind: the label of one span, the name of several, and what the job was doing. @type {Record<string, string[]>} */

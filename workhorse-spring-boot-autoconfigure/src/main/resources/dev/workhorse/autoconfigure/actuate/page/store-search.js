@@ -16,7 +16,7 @@ const ID = String.raw`\s*[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}\s*`;
 /** A link such as ?job=<id> need not name the store. Read once, because the page then changes its address. */
 const linkedJob = new URLSearchParams(location.search).get('job');
 
-/** Opens the job, unless there is more to say than where it is. */
+/** Opens the job at once, unless the result needs an explanation. */
 function useLookup() {
   const [lookup, setLookup] = useState({});
   const latest = useRef();

@@ -102,7 +102,7 @@ export function SuggestingField({ name, label, kinds, value = '', placeholder, v
     if (event.key === 'ArrowDown' || event.key === 'ArrowUp') {
       event.preventDefault();
       show();
-      // The field itself is one stop of the round.
+      // The arrow keys cycle through the suggestions and the field itself.
       const stops = choices.length + 1;
       setActive(stops === 1 ? 0 : (active + 1 + (event.key === 'ArrowDown' ? 1 : stops - 1)) % stops - 1);
     } else if (event.key === 'Enter' && choices[active]) {
@@ -119,7 +119,7 @@ export function SuggestingField({ name, label, kinds, value = '', placeholder, v
   /** @param {Choice} choice */
   function Option(choice) {
     const index = choices.findIndex(({ kind, value: one }) => kind === choice.kind && one === choice.value);
-    // Leaving the field puts a phone's keyboard away.
+    // Leaving the field closes a phone's keyboard.
     return html`
       <button type="button" role="option" id="${id}-${index}" tabindex="-1" aria-selected=${index === active}
         onClick=${() => { apply(choice); input.current.blur(); }}>${choice.value}</button>`;

@@ -34,7 +34,7 @@ export const countJobs = (parts, states) => parts.filter(({ state }) => states?.
 export const countLive = (parts) => countJobs(parts, LIVE);
 
 /**
- * Adds up parts, those that have ended first.
+ * Adds up parts, and lists the finished ones first.
  * @param {Part[]} parts
  */
 export const byState = (parts) => [...ENDED, ...LIVE].map((state) => ({ state, jobs: countJobs(parts, [state]) })).filter(({ jobs }) => jobs > 0);
