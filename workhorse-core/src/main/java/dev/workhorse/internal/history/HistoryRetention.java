@@ -27,8 +27,7 @@ public final class HistoryRetention {
 
 	/**
 	 * Fold one batch of old minutes, and remove one batch of old hours. Only one node may
-	 * call
-	 * this method at a time.
+	 * call this method at a time.
 	 * @return the number of rows in the larger batch
 	 */
 	public static int shrink(SchemaJdbc jdbc, int maxRows) {

@@ -20,8 +20,8 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
  * Folds the matches of a search step: the runs of one recurring job that have the same
- * state share one row, called a fold. Folds do not count against
- * the size of the step, so that many schedules cannot crowd out the other jobs.
+ * state share one row, called a fold. Folds do not count against the size of the step, so
+ * that many schedules cannot crowd out the other jobs.
  */
 final class RunFolder {
 

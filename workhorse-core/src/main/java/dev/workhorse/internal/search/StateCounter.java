@@ -27,8 +27,8 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 /**
  * Counts the jobs of a search by state. If one step completes the search, its matches are
  * counted. Otherwise the counter also reads a bounded list of jobs (a pool) from the
- * index of each state, so that a rare
- * state is exact among a million other jobs. {@link JobScanner} decides what matches.
+ * index of each state, so that a rare state is exact among a million other jobs.
+ * {@link JobScanner} decides what matches.
  */
 final class StateCounter {
 

@@ -24,9 +24,8 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 /**
  * Matches the jobs of one step against a text. A job also matches through its ancestors,
  * which are its parent or emitter and theirs, so finding descendants takes no index and
- * no second pass. Everything that
- * the step reads counts against one budget, whether it belongs to a job or to its
- * ancestors.
+ * no second pass. Everything that the step reads counts against one budget, whether it
+ * belongs to a job or to its ancestors.
  */
 final class TextMatcher {
 

@@ -7,8 +7,7 @@ import java.util.regex.Pattern;
 
 /**
  * Decides whether a text that was found in a longer one consists of whole words there.
- * White
- * space has been folded to single spaces.
+ * White space has been folded to single spaces.
  */
 enum WordBounds {
 
@@ -28,9 +27,8 @@ enum WordBounds {
 	},
 
 	/**
-	 * For the similar jobs that an erasure shows but does not select: like {@link
-	 * #LOOSE}, but a word may end anywhere
-	 * in a script without spaces.
+	 * For the similar jobs that an erasure shows but does not select: like
+	 * {@link #LOOSE}, but a word may end anywhere in a script without spaces.
 	 */
 	WIDE {
 

@@ -1,7 +1,6 @@
 -- Whether the job in the row named job was accepted, failed, was postponed or finished from :active_from until
--- :active_until.
--- :ever_failed, :ever_postponed and :finished each require that kind. Only the latest postponement is stored, so a job
--- counts as postponed since the first postponement of that series.
+-- :active_until. :ever_failed, :ever_postponed and :finished each require that kind. Only the latest postponement is
+-- stored, so a job counts as postponed since the first postponement of that series.
 (
   (
     not (:ever_failed or :ever_postponed or :finished)

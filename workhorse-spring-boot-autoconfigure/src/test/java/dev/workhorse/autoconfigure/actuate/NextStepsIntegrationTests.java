@@ -555,7 +555,8 @@ class NextStepsIntegrationTests {
 		repair();
 		deploy();
 		schedule(Recurrence.every(DAY));
-		this.jdbc.execute("alter table workhorse.recurring_job add constraint foreign_rule check (last_job_id is null)");
+		this.jdbc
+			.execute("alter table workhorse.recurring_job add constraint foreign_rule check (last_job_id is null)");
 		try {
 			this.workers.pass(DAY.plus(HOUR));
 			read("recurring", NextStep.SCHEDULE_OVERDUE);

@@ -275,7 +275,8 @@ class HealthyWeekIntegrationTests {
 	private void look() {
 		finishWhatCanRun();
 		Instant now = now();
-		this.issues = new Excerpt<>(this.allIssues.find().issues().stream().map(AllIssues.InStore::issue).toList(), false);
+		this.issues = new Excerpt<>(this.allIssues.find().issues().stream().map(AllIssues.InStore::issue).toList(),
+				false);
 		this.issues.items()
 			.forEach((issue) -> this.seen.add((issue.isError() ? "error: " : "warning: ") + issue.summary()));
 		this.alerts.evaluate(scrape(), now);
@@ -301,10 +302,9 @@ class HealthyWeekIntegrationTests {
 	}
 
 	private String runs() {
-		return this.jdbc
-			.queryForObject(
-					"select concat(string_agg(concat(job_id, state, fence), '' order by job_id)) from workhorse.job_run",
-					String.class);
+		return this.jdbc.queryForObject(
+				"select concat(string_agg(concat(job_id, state, fence), '' order by job_id)) from workhorse.job_run",
+				String.class);
 	}
 
 	private Instant now() {

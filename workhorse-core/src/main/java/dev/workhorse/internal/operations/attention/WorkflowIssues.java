@@ -22,8 +22,7 @@ final class WorkflowIssues {
 	/**
 	 * Find the stuck workflows.
 	 * @param retriesFail whether any retries are an error; otherwise waiting for a retry
-	 * is
-	 * only a warning
+	 * is only a warning
 	 */
 	static Excerpt<Issue> find(OpenWorkflows open, List<Issue> queueIssues, boolean retriesFail) {
 		boolean allReadyServed = queueIssues.stream().allMatch((issue) -> issue.kind().equals("late"));
