@@ -693,12 +693,14 @@ class NextStepsIntegrationTests {
 		return all;
 	}
 
-	// The first version fails, because a key without any failure is not examined.
-	private void sendFourVersions(Runnable afterTheFirst) {
+	// Two versions fail first, because postponements alone raise no such issue.
+	private void sendFourVersions(Runnable afterTwoFailures) {
 		for (String version : List.of("v1", "v2", "v3", "v4")) {
 			page.bean(Conductor.class).invoke("mail", version, InvokeOptions.latest("acme"));
 			awaitRetry();
-			this.provider = afterTheFirst;
+			if (version.equals("v2")) {
+				this.provider = afterTwoFailures;
+			}
 		}
 	}
 

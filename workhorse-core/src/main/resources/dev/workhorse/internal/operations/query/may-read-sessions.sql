@@ -1,5 +1,5 @@
--- Returns whether the current role may read the system views that find-vacuum-blocker.sql and find-pre-checks.sql use. By
--- default, every role may. The privileges are checked beforehand, because a denied read would abort the caller's
+-- Returns whether the current role may read the system views that find-vacuum-blocker.sql and find-pre-checks.sql use.
+-- By default, every role may. The privileges are checked beforehand, because a denied read would abort the caller's
 -- transaction.
 -- Locks: none.
 select

@@ -111,9 +111,9 @@ class IssueLogIntegrationTests extends AbstractFleetTests {
 
 		assertThat(lines()).containsExactly(
 				"WARN Issue: No handler for invoice.captrue. " + NextStep.MISSPELT_TYPE.text("invoice.capture"),
+				"WARN Issue: No handler for report\\n. " + NextStep.NO_HANDLER.text(),
 				"WARN Issue: The queue of invoice.capture is not served. "
-						+ NextStep.MISSPELT_QUEUE.text("emial", "email"),
-				"WARN Issue: No handler for report\\n. " + NextStep.NO_HANDLER.text());
+						+ NextStep.MISSPELT_QUEUE.text("emial", "email"));
 	}
 
 	@Test
