@@ -693,14 +693,12 @@ class NextStepsIntegrationTests {
 		return all;
 	}
 
-	// Two versions fail first, because postponements alone raise no such issue.
-	private void sendFourVersions(Runnable afterTwoFailures) {
+	// The third version always fails, because the issue needs a replaced failure.
+	private void sendFourVersions(Runnable otherVersions) {
 		for (String version : List.of("v1", "v2", "v3", "v4")) {
+			this.provider = (version.equals("v3")) ? this::fail : otherVersions;
 			page.bean(Conductor.class).invoke("mail", version, InvokeOptions.latest("acme"));
 			awaitRetry();
-			if (version.equals("v2")) {
-				this.provider = afterTwoFailures;
-			}
 		}
 	}
 
