@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 import javax.sql.DataSource;
 
@@ -41,17 +42,39 @@ final class Callers {
 	}
 
 	void start(DataSource dataSource, int count, long seed) {
+		Workhorse workhorse = newApplication(dataSource);
+		for (int i = 0; i < count; i++) {
+			startThread(workhorse, dataSource, seed, this::call);
+		}
+	}
+
+	/**
+	 * Start a thread that calls only one kind of traffic. The other threads call each
+	 * kind in short bursts.
+	 */
+	void startSteady(Traffic only, Duration interval, DataSource dataSource, long seed) {
+		startThread(newApplication(dataSource), dataSource, seed, (caller) -> {
+			while (this.running) {
+				only.call(caller);
+				LockSupport.parkNanos(interval.toNanos());
+			}
+		});
+	}
+
+	private Workhorse newApplication(DataSource dataSource) {
 		Workhorse workhorse = ChaosWorker.configure(Workhorse.builder(dataSource))
 			.keyWait(Duration.ofMinutes(1))
 			.build();
 		this.applications.add(workhorse);
-		for (int i = 0; i < count; i++) {
-			Caller caller = new Caller(workhorse, dataSource, this.requests, new Random(seed + this.threads.size()));
-			Thread thread = new Thread(() -> call(caller), "caller-" + this.threads.size());
-			thread.setDaemon(true);
-			thread.start();
-			this.threads.add(thread);
-		}
+		return workhorse;
+	}
+
+	private void startThread(Workhorse workhorse, DataSource dataSource, long seed, Consumer<Caller> calls) {
+		Caller caller = new Caller(workhorse, dataSource, this.requests, new Random(seed + this.threads.size()));
+		Thread thread = new Thread(() -> calls.accept(caller), "caller-" + this.threads.size());
+		thread.setDaemon(true);
+		thread.start();
+		this.threads.add(thread);
 	}
 
 	private void call(Caller caller) {

@@ -43,6 +43,8 @@ class ChaosIntegrationTests {
 
 	private static final int REQUESTS = 1_700;
 
+	private static final int MIN_ABORTS_AND_RELEASES = 3;
+
 	private static final int DEAD_ATTEMPTS = 20_000;
 
 	private static final List<String> TIMED_QUEUES = List.of("limited", "exclusive", "rated", "ordered", "recurring",
@@ -79,12 +81,15 @@ class ChaosIntegrationTests {
 				for (boolean autoCommit : List.of(true, false)) {
 					callers.start(pool(database, proxy, autoCommit), 4, seed);
 				}
+				callers.startSteady(new AbortTraffic(), Duration.ofMillis(200), pool(database, proxy, true), seed);
 				// races need no faults, but many requests
 				Polling.await("many requests").until(() -> callers.requests().count() > REQUESTS);
 				// under an old snapshot, no request claims its job
 				Polling.await("a request that claims its job")
 					.until(() -> oldSnapshot || DirectTraffic.hasClaimed(direct));
 				System.out.println("Claimed by requests before the faults: " + DirectTraffic.counts(direct));
+				System.out.println("Before the faults: " + Polling.await("aborts and releases")
+					.until(() -> AbortTraffic.counts(direct), (counts) -> counts.areAtLeast(MIN_ABORTS_AND_RELEASES)));
 				faults.inject(DURATION);
 				// on a busy machine, nodes are often late with their heartbeats, and
 				// their handlers do not count
@@ -161,6 +166,7 @@ class ChaosIntegrationTests {
 		System.out.println("Injected: " + faults);
 		System.out.println("Asked for: " + callers.requests());
 		System.out.println("Claimed by requests: " + DirectTraffic.counts(jdbc));
+		System.out.println("By operators: " + AbortTraffic.counts(jdbc));
 		System.out.println("Stored: " + jdbc.queryForMap(
 				"""
 						select
@@ -169,8 +175,6 @@ class ChaosIntegrationTests {
 						  (select max(attempt) from workhorse.job_outcome) as most_attempts,
 						  (select array_agg(queue || ': ' || count) from (select queue, count(*) from counted group by queue) as queues) as counted_handlers,
 						  (select count(*) from workhorse.job_event where kind = 'retried') as retries,
-						  (select count(*) from workhorse.job_event where kind = 'attempt-released' and details -> 'by' is not null) as aborts,
-						  (select count(*) from workhorse.job_event where kind = 'handler-released') as releases,
 						  (select count(*) from workhorse.job_event where kind = 'attempt-failed') as failures,
 						  (select count(*) from workhorse.job_event where kind = 'lease-expired') as expired_leases
 						"""));

@@ -2,6 +2,7 @@ package dev.workhorse.racing;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -27,7 +28,11 @@ final class Aborts implements Feature {
 
 	private static final String COUNTED = "An abort counts the attempts that it has ended";
 
+	private static final String RELEASED = "A release that has found a handler is in the history of its job";
+
 	private final Map<Work, Hang> hangs = new ConcurrentHashMap<>();
+
+	private final Set<UUID> released = ConcurrentHashMap.newKeySet();
 
 	private Round round;
 
@@ -66,9 +71,15 @@ final class Aborts implements Feature {
 		// A rollback could not give a handler its session back.
 		Caller operator = (type.equals(TYPES.get(0))) ? caller : caller.withoutTransaction();
 		new Selection(QUEUE, type).apply(operator, "abort", BulkAction.abort());
-		hang.over().countDown();
-		caller.call("release handler", request.job,
+		if (caller.oneIn(2)) {
+			hang.over().countDown();
+		}
+		Call release = caller.call("release handler", request.job,
 				(node) -> node.jobs().releaseLingeringHandlers(request.job, Caller.AUDIT));
+		hang.over().countDown();
+		if (release.committed && Boolean.TRUE.equals(release.result)) {
+			this.released.add(request.job);
+		}
 	}
 
 	// Another caller may have cancelled the job.
@@ -94,6 +105,16 @@ final class Aborts implements Feature {
 						call, job);
 			}
 		}
+		for (UUID job : this.released) {
+			verdict.require(history.has(job, Kind.CANCELLED, Kind.PURGED) || hasOneRelease(job), RELEASED, job, job);
+		}
+	}
+
+	private boolean hasOneRelease(UUID job) {
+		return this.round.database.jdbc()
+			.queryForObject(
+					"select count(*) = 1 from workhorse.job_event where job_id = ? and kind = 'handler-released'",
+					Boolean.class, job);
 	}
 
 	private boolean hasSucceededAtOnce(UUID job) {
@@ -105,7 +126,7 @@ final class Aborts implements Feature {
 
 	@Override
 	public List<String> expected() {
-		return List.of(NO_ATTEMPT, COUNTED);
+		return List.of(NO_ATTEMPT, COUNTED, RELEASED);
 	}
 
 	private record Hang(CountDownLatch begun, CountDownLatch over) {
