@@ -1,8 +1,15 @@
 package dev.workhorse;
 
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClass.Predicates;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
@@ -11,6 +18,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import dev.workhorse.docs.Docs;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.testsupport.Kind;
 import org.jspecify.annotations.NullMarked;
@@ -18,14 +26,17 @@ import org.jspecify.annotations.NullMarked;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What may see what. The API packages are what applications compile against;
- * {@code internal} holds the parts, which {@code runtime} assembles.
+ * Checks which packages may import which. The API packages are what applications compile
+ * against; {@code internal} holds the parts, which {@code runtime} assembles.
  */
 @AnalyzeClasses(packages = "dev.workhorse", importOptions = ImportOption.DoNotIncludeTests.class)
 @ArchTag(Kind.LINT)
 class ArchitectureTests {
+
+	private static final String INTERNAL_PREFIX = "dev.workhorse.internal.";
 
 	private static final String[] API = { "dev.workhorse", "dev.workhorse.conductor..", "dev.workhorse.handler..",
 			"dev.workhorse.operations..", "dev.workhorse.payload..", "dev.workhorse.observation..",
@@ -103,6 +114,52 @@ class ArchitectureTests {
 
 	@ArchTest
 	static final ArchRule packagesAreNullMarked = classes().should(resideInNullMarkedPackage()).allowEmptyShould(true);
+
+	@ArchTest
+	static void mapInTheDocsNamesEveryPackageOnce(JavaClasses classes) {
+		assertThat(new PackageMap(Docs.page("architecture.md")).packages()).as("packages in docs/architecture.md")
+			.containsExactlyInAnyOrderElementsOf(
+					classes.stream().map(ArchitectureTests::nameOnMap).flatMap(Optional::stream).distinct().toList());
+	}
+
+	@ArchTest
+	static void importsFollowTheMapInTheDocs(JavaClasses classes) {
+		assertThat(importsAgainst(Docs.page("architecture.md"), classes))
+			.as("imports that the map in docs/architecture.md does not allow; move the code, or change the map")
+			.isEmpty();
+	}
+
+	@ArchTest
+	static void mapWithTwoPackagesInTheWrongOrderIsRefused(JavaClasses classes) {
+		String page = Docs.page("architecture.md")
+			.replace("worker.recording, worker.attempt", "worker.attempt, worker.recording");
+		assertThat(importsAgainst(page, classes)).containsExactly("worker.recording imports worker.attempt");
+	}
+
+	private static Set<String> importsAgainst(String page, JavaClasses classes) {
+		Set<List<String>> imports = new HashSet<>();
+		for (JavaClass importer : classes) {
+			nameOnMap(importer).ifPresent((from) -> importer.getDirectDependenciesFromSelf()
+				.forEach((dependency) -> nameOnMap(dependency.getTargetClass())
+					.ifPresent((to) -> imports.add(List.of(from, to)))));
+		}
+		PackageMap map = new PackageMap(page);
+		return imports.stream()
+			.filter((pair) -> !map.allows(pair.get(0), pair.get(1)))
+			.map((pair) -> String.join(" imports ", pair))
+			.collect(Collectors.toSet());
+	}
+
+	/**
+	 * The name of a class's package on the map, which leaves out the API and libraries.
+	 */
+	private static Optional<String> nameOnMap(JavaClass type) {
+		String name = type.getPackageName();
+		if (name.startsWith(INTERNAL_PREFIX)) {
+			return Optional.of(name.substring(INTERNAL_PREFIX.length()));
+		}
+		return (name.equals("dev.workhorse.runtime")) ? Optional.of("runtime") : Optional.empty();
+	}
 
 	private static ArchCondition<JavaClass> resideInNullMarkedPackage() {
 		return new ArchCondition<>("reside in a package whose package-info.java says @NullMarked") {

@@ -77,7 +77,7 @@ final class EffectTraffic implements Traffic {
 	}
 
 	private static UUID note(String what, Work work, JobContext job, String step, UUID value) {
-		String line = "%s %s %d %s %s%n".formatted(what, job.jobId(), ((Attempt) job).lease().fence(), step, value);
+		String line = "%s %s %d %s %s%n".formatted(what, job.jobId(), Attempt.of(job).lease().fence(), step, value);
 		try {
 			Files.writeString(Path.of(work.subject()), line, StandardOpenOption.APPEND);
 			return value;

@@ -41,7 +41,7 @@ final class Effects {
 	UUID record(Work work, JobContext job, String node) {
 		UUID run = UUID.randomUUID();
 		this.jdbc.update(RECORD, run, job.jobId(), job.type(), work.subject(), work.version(), job.attempt(),
-				((Attempt) job).lease().fence(), node);
+				Attempt.of(job).lease().fence(), node);
 		return run;
 	}
 
@@ -50,7 +50,7 @@ final class Effects {
 	 */
 	void recordSpan(Work work, JobContext job, Instant began) {
 		this.jdbc.update("insert into span values (?, ?, ?, ?, tstzrange(?, ?))", job.jobId(),
-				((Attempt) job).lease().fence(), job.type(), work.subject(), began.atOffset(ZoneOffset.UTC),
+				Attempt.of(job).lease().fence(), job.type(), work.subject(), began.atOffset(ZoneOffset.UTC),
 				OffsetDateTime.now(ZoneOffset.UTC));
 	}
 

@@ -143,7 +143,7 @@ final class FullPoolTraffic implements Traffic {
 	}
 
 	private static void note(String what, Work work, JobContext job, int step, UUID value) {
-		String line = "%s %s %d %d %d %s %s%n".formatted(what, job.jobId(), ((Attempt) job).lease().fence(),
+		String line = "%s %s %d %d %d %s %s%n".formatted(what, job.jobId(), Attempt.of(job).lease().fence(),
 				job.attempt(), step, value, Instant.now());
 		write(Path.of(work.subject()), line);
 	}

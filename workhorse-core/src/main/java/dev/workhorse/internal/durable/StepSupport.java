@@ -1,11 +1,13 @@
 package dev.workhorse.internal.durable;
 
+import dev.workhorse.internal.mode.RunMode;
+
 /**
  * The services for steps that are taken in a handler's transaction.
  *
  * @param warnings warns of checkpoints that a rollback repeats
  * @param effects stores effects at once
- * @param manual whether jobs run on the threads of callers
+ * @param mode how the node runs jobs
  */
-public record StepSupport(StepWarnings warnings, EffectWriter effects, boolean manual) {
+public record StepSupport(StepWarnings warnings, EffectWriter effects, RunMode mode) {
 }

@@ -68,7 +68,7 @@ public final class ManualRuns {
 			this.pauses.storeOpening(attempt.queue());
 			finish(this.loops.recorder());
 			// giving way or a crash is no run, unless the job had committed its end
-			boolean unfinished = this.loops.leases().recoverCrashed() || attempt.effects().mustRerun();
+			boolean unfinished = this.loops.leases().recoverCrashed() || attempt.steps().effects().mustRerun();
 			return (unfinished) ? pollAndRun(jobId).orElse(attempt) : attempt;
 		});
 	}

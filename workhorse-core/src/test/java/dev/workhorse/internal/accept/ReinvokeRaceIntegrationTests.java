@@ -101,17 +101,17 @@ class ReinvokeRaceIntegrationTests {
 			if (result.outcome() == InvokeOutcome.UPDATED) {
 				assertThat(result.jobId()).isEqualTo(job);
 				claimed.addAll(claim());
-				assertThat(claimed).singleElement().returns("\"new\"", Attempt::takePayload);
+				assertThat(claimed).singleElement().returns("\"new\"", (each) -> each.payload().take());
 			}
 			else {
 				assertThat(result.outcome()).isEqualTo(InvokeOutcome.SUPERSEDED);
 				assertThat(claimed).isNotEmpty();
-				assertThat(claimed.get(0).takePayload()).isEqualTo("\"old\"");
+				assertThat(claimed.get(0).payload().take()).isEqualTo("\"old\"");
 				claimed.remove(0);
 				if (claimed.isEmpty()) {
 					claimed.addAll(claim());
 				}
-				assertThat(claimed).singleElement().returns("\"new\"", Attempt::takePayload);
+				assertThat(claimed).singleElement().returns("\"new\"", (each) -> each.payload().take());
 			}
 			claimed
 				.forEach((left) -> this.attempts.record(List.of(AttemptResult.succeeded(left, null, Duration.ZERO))));

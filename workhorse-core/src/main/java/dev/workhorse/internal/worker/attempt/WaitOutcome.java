@@ -35,7 +35,7 @@ public final class WaitOutcome {
 			Duration duration) throws Exception {
 		String step = suspension.request().name();
 		boolean rethrown = thrown != null && Causes.include(thrown, suspension);
-		if (attempt.wasRolledBackAtWait()) {
+		if (attempt.steps().wasRolledBackAtWait()) {
 			if (!rethrown && thrown instanceof Exception failure && isFailedCommit(failure)) {
 				throw failure;
 			}

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Function;
 
+import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobItem;
 import dev.workhorse.internal.handler.Rollbacks;
 import dev.workhorse.internal.worker.attempt.Attempt;
@@ -61,7 +62,11 @@ final class BatchItem implements JobItem<@Nullable Object> {
 	}
 
 	@Override
-	public Attempt context() {
+	public JobContext context() {
+		return this.attempt.context();
+	}
+
+	Attempt attempt() {
 		return this.attempt;
 	}
 
@@ -100,7 +105,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 			TransactionSynchronizationManager.registerSynchronization(new TakeBackOnRollback());
 			// this also sees savepoints, and a commit that PostgreSQL turns into a
 			// rollback
-			this.attempt.afterRollback(this::takeBack);
+			this.attempt.context().afterRollback(this::takeBack);
 		}
 		this.result = json;
 		this.decided = true;

@@ -41,31 +41,37 @@ public final class BatchRunner {
 	public boolean run(List<Attempt> attempts, BatchBudget budget) {
 		LogScope logScope = ThreadState.logWith(ThreadState.batchLogContext(attempts.get(0)));
 		try {
-			BatchResults results = new BatchResults(budget, this.recorder);
-			List<BatchItem> items = begin(attempts, budget, results);
-			if (!items.isEmpty()) {
-				call(this.invoker.newCall(items, results));
-			}
-			return !items.isEmpty();
+			return this.calls.run(() -> beginCall(attempts, budget));
 		}
 		finally {
 			logScope.close();
 		}
 	}
 
-	private List<BatchItem> begin(List<Attempt> attempts, BatchBudget budget, BatchResults results) {
+	private @Nullable BatchCall beginCall(List<Attempt> attempts, BatchBudget budget) {
+		BatchResults results = new BatchResults(budget, this.recorder);
+		List<BatchItem> items = beginItems(attempts, budget, results);
+		if (items.isEmpty()) {
+			return null;
+		}
+		BatchCall call = this.invoker.newCall(items, results);
+		Attempt first = items.get(0).attempt();
+		this.listeners.tell((listener) -> listener.onBatch(first.queue(), first.type(), items.size()));
+		return call;
+	}
+
+	private List<BatchItem> beginItems(List<Attempt> attempts, BatchBudget budget, BatchResults results) {
 		List<BatchItem> items = new ArrayList<>();
 		long bytes = 0;
 		for (Attempt attempt : attempts) {
 			if (bytes >= budget.bytes()) {
 				attempt.release();
 			}
-			else if (attempt.stage().begin()) {
-				this.calls.announceStart(attempt);
+			else if (this.calls.begin(attempt)) {
 				BatchItem item = read(attempt, results);
 				if (item != null) {
 					items.add(item);
-					bytes += attempt.payloadLength();
+					bytes += attempt.payload().length();
 				}
 			}
 		}
@@ -91,13 +97,6 @@ public final class BatchRunner {
 			this.calls.record(List.of(attempt), List.of(failure));
 		}
 		return null;
-	}
-
-	private void call(BatchCall call) {
-		List<Attempt> attempts = call.attempts();
-		Attempt first = attempts.get(0);
-		this.listeners.tell((listener) -> listener.onBatch(first.queue(), first.type(), attempts.size()));
-		this.calls.run(attempts, call);
 	}
 
 }

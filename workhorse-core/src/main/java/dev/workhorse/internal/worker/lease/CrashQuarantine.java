@@ -66,7 +66,7 @@ public final class CrashQuarantine {
 			this.waiting.add(attempt);
 			return false;
 		}
-		attempt.onSettled(() -> next().forEach(Attempt::release));
+		attempt.ownership().onSettled(() -> next().forEach(Attempt::release));
 		this.running.add(attempt);
 		return true;
 	}
@@ -90,7 +90,8 @@ public final class CrashQuarantine {
 	}
 
 	private void forgetEnded() {
-		this.running.removeIf((attempt) -> attempt.isSettled() || attempt.sinceClaim().compareTo(MAX_DURATION) > 0);
+		this.running
+			.removeIf((attempt) -> attempt.ownership().isSettled() || attempt.sinceClaim().compareTo(MAX_DURATION) > 0);
 		this.waiting.removeIf((attempt) -> attempt.stage().hasEnded());
 	}
 

@@ -9,6 +9,7 @@ import java.util.Set;
 
 import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.mode.RunMode;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.worker.lease.PostgresLeases.ExpiredLease;
 import org.slf4j.Logger;
@@ -27,13 +28,16 @@ public final class LeaseRecoverer {
 
 	private final Listeners listeners;
 
+	private final RunMode mode;
+
 	/** The leases that were expired at the last look, with the time of the first one. */
 	private Map<Lease, Long> suspects = Map.of();
 
-	public LeaseRecoverer(PostgresLeases leases, Heartbeat heartbeat, Listeners listeners) {
+	public LeaseRecoverer(PostgresLeases leases, Heartbeat heartbeat, Listeners listeners, RunMode mode) {
 		this.leases = leases;
 		this.heartbeat = heartbeat;
 		this.listeners = listeners;
+		this.mode = mode;
 	}
 
 	public Duration lease() {
@@ -68,7 +72,7 @@ public final class LeaseRecoverer {
 			logger.info("Recovered jobs with expired leases: {}", queues.size());
 		}
 		Set<String> freed = new HashSet<>(queues);
-		if (anyExpired && this.heartbeat.isSteady() && !this.heartbeat.isAssumed()) {
+		if (anyExpired && this.heartbeat.isSteady() && this.mode.noticesOutages()) {
 			freed.addAll(this.leases.removeDeadHandlers());
 		}
 		return freed;
@@ -76,7 +80,7 @@ public final class LeaseRecoverer {
 
 	// After an outage, a worker's lease looks expired until it has renewed it.
 	private boolean mayJudge(ExpiredLease expired) {
-		return !this.heartbeat.isAssumed() || !expired.workerKnown();
+		return this.mode.noticesOutages() || !expired.workerKnown();
 	}
 
 }

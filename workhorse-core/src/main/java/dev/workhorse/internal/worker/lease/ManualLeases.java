@@ -9,6 +9,7 @@ import javax.sql.DataSource;
 
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.attempt.Ending;
 import dev.workhorse.internal.worker.recording.OwnedAttempts;
 import org.jspecify.annotations.Nullable;
 
@@ -94,12 +95,12 @@ public final class ManualLeases extends Loop {
 		boolean runsAgain = false;
 		for (Attempt attempt : this.owned.all()) {
 			if (attempt.hasCrashedOnThisThread()) {
-				attempt.effects().storeDeferred();
+				attempt.steps().effects().storeDeferred();
 				synchronized (this.renewal) {
 					this.leases.expire(attempt.lease());
 					runsAgain |= !this.leases.recover(List.of(attempt.lease())).isEmpty();
 				}
-				this.owned.lost(attempt, false);
+				this.owned.lost(attempt, Ending.Kind.LOST);
 			}
 		}
 		return runsAgain;

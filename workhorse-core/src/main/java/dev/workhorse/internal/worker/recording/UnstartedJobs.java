@@ -10,7 +10,7 @@ import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.removal.JobRemoval;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlStatement;
-import dev.workhorse.observation.AttemptOutcome;
+import dev.workhorse.internal.worker.attempt.Ending;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,25 +32,25 @@ final class UnstartedJobs {
 	 * @return how the attempts ended; the rows of the others are locked, or their leases
 	 * lost
 	 */
-	Map<Lease, String> release(List<Lease> leases) {
-		Map<Lease, String> endings = new HashMap<>();
+	Map<Lease, Ending> release(List<Lease> leases) {
+		Map<Lease, Ending> endings = new HashMap<>();
 		if (!leases.isEmpty()) {
 			for (Released job : this.jdbc.query(RELEASE_UNBEGUN, Lease.values(leases), Released::read)) {
-				endings.put(job.lease(), applyRequests(job).label());
+				endings.put(job.lease(), Ending.of(applyRequests(job)));
 			}
 		}
 		return endings;
 	}
 
-	private AttemptOutcome applyRequests(Released job) {
+	private Ending.Kind applyRequests(Released job) {
 		if (job.cancelRequest() != null) {
 			new JobRemoval(this.jdbc, job.cancelRequest()).cancel(job.lease().jobId());
-			return AttemptOutcome.CANCELLED;
+			return Ending.Kind.CANCELLED;
 		}
 		if (job.purgeRequest() != null) {
 			new JobRemoval(this.jdbc, job.purgeRequest()).purge(job.lease().jobId());
 		}
-		return AttemptOutcome.RELEASED;
+		return Ending.Kind.RELEASED;
 	}
 
 	private record Released(Lease lease, @Nullable String cancelRequest, @Nullable String purgeRequest) {

@@ -46,7 +46,7 @@ class RetryDecisionIntegrationTests extends AbstractPartsTests {
 		List<Attempt> attempts = List.of(attempt(), attempt(), attempt());
 		attempts.get(0).cancel();
 		attempts.get(1).loseLease(false);
-		attempts.get(2).markPayloadAsUnreadable();
+		attempts.get(2).payload().markAsUnreadable();
 		assertThat(attempts).extracting((attempt) -> after(new IOException(), attempt).transientFailure())
 			.containsOnlyNulls();
 	}

@@ -85,8 +85,9 @@ class BatchOverflowIntegrationTests extends AbstractPartsTests {
 	void progressOfAnItemSharesTheMemoryOfItsCall() {
 		Attempt attempt = attempt();
 		attempt.enterThread(Collections.nCopies(HeapShare.CALL / 100, attempt));
-		attempt.progress("1".repeat(90));
-		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> attempt.progress("1".repeat(200)));
+		attempt.context().progress("1".repeat(90));
+		assertThatExceptionOfType(InvalidRequestException.class)
+			.isThrownBy(() -> attempt.context().progress("1".repeat(200)));
 	}
 
 	@Test

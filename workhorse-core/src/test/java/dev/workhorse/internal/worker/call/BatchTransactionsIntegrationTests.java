@@ -101,7 +101,7 @@ class BatchTransactionsIntegrationTests extends AbstractPartsTests {
 
 	@Test
 	void itemThatWasCutShortRollsBackTheWholeBatch() {
-		handle(batchOf(5, (items) -> ((Attempt) items.get(1).context()).abandon()).inTransaction());
+		handle(batchOf(5, (items) -> Attempt.of(items.get(1).context()).abandon()).inTransaction());
 		assertThat(runBatch(2)).containsExactly("ready 0", "ready 0");
 	}
 

@@ -80,7 +80,7 @@ class CallReportsIntegrationTests extends AbstractPartsTests {
 		handle(batchOf(5, (items) -> {
 			items.get(0).fail(RetryLaterException.pausingQueue("503", Duration.ofSeconds(9)));
 			switch (cut) {
-				case STOP_OF_ANOTHER_ITEM -> ((Attempt) items.get(1).context()).abandon();
+				case STOP_OF_ANOTHER_ITEM -> Attempt.of(items.get(1).context()).abandon();
 				case STOP -> this.owned.all().forEach(Attempt::abandon);
 				case TIMEOUT -> fireTimer();
 			}
@@ -93,7 +93,7 @@ class CallReportsIntegrationTests extends AbstractPartsTests {
 
 	@Test
 	void successCountsAlthoughAnotherItemWasCutShort() {
-		handle(batchOf(5, (items) -> ((Attempt) items.get(1).context()).abandon()));
+		handle(batchOf(5, (items) -> Attempt.of(items.get(1).context()).abandon()));
 		countFailure();
 		runBatch(2);
 		countFailure();
@@ -103,7 +103,7 @@ class CallReportsIntegrationTests extends AbstractPartsTests {
 	@Test
 	void batchCountsOnceIfItsHandlerReturnsWhileItsTimeoutEndsTheItems() {
 		handle(batchOf(5, (items) -> {
-			((Attempt) items.get(0).context()).stage().timeOut();
+			Attempt.of(items.get(0).context()).stage().timeOut();
 			countFailure();
 			items.get(1).fail(new IOException());
 		}));

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import dev.workhorse.internal.worker.AbstractPartsTests;
 import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.attempt.Ending;
 import dev.workhorse.internal.worker.attempt.ThreadState;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.BeforeEach;
@@ -148,7 +149,7 @@ class TimeoutsIntegrationTests extends AbstractPartsTests {
 		assertThat(this.seen).containsExactly(true);
 		assertThat(this.recorder.overdue().isNegative()).isFalse();
 		round.get().run();
-		this.owned.lost(attempt(), true);
+		this.owned.lost(attempt(), Ending.Kind.SUPERSEDED);
 		assertThat(this.recorder.overdue().isNegative()).isFalse();
 	}
 

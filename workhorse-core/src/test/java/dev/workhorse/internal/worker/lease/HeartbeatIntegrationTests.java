@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.mode.RunMode;
 import dev.workhorse.internal.worker.AbstractPartsTests;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.claim.QueueSettings;
@@ -42,7 +43,7 @@ class HeartbeatIntegrationTests extends AbstractPartsTests {
 				new PostgresLeases.Node(NODE, "node", Map.of("q", QueueSettings.DEFAULTS.toJson()), 1, this.handlers),
 				LEASE, leases, this.owned, this.attempts);
 		this.heartbeat.assumeSteady();
-		this.recoverer = new LeaseRecoverer(leases, this.heartbeat, this.listeners);
+		this.recoverer = new LeaseRecoverer(leases, this.heartbeat, this.listeners, RunMode.worker());
 	}
 
 	@Test
@@ -97,7 +98,7 @@ class HeartbeatIntegrationTests extends AbstractPartsTests {
 	void lockedRunKeepsItsLease() {
 		Attempt attempt = attempt();
 		whileLocked("select from workhorse.job_run for update", this.heartbeat::runOnce);
-		assertThat(attempt.isLeaseLost()).isFalse();
+		assertThat(attempt.context().isLeaseLost()).isFalse();
 	}
 
 	@Test
@@ -107,8 +108,9 @@ class HeartbeatIntegrationTests extends AbstractPartsTests {
 		this.runner.run(ended);
 		execute("update workhorse.job_run set fence = fence + 1");
 		this.heartbeat.runOnce();
-		assertThat(List.of(ended, running)).extracting(Attempt::isLeaseLost).containsExactly(false, true);
-		assertThat(running.isSuperseded()).isFalse();
+		assertThat(List.of(ended, running)).extracting((each) -> each.context().isLeaseLost())
+			.containsExactly(false, true);
+		assertThat(running.context().isSuperseded()).isFalse();
 		assertThat(running.isCancelled()).isFalse();
 	}
 
@@ -149,8 +151,9 @@ class HeartbeatIntegrationTests extends AbstractPartsTests {
 	@Test
 	void manualNodeLeavesLingeringHandlersToTheWorkers() {
 		lingering("queue = 'other', worker = ?", newId());
-		this.heartbeat.assumeBeat();
-		assertThat(this.recoverer.recover(true)).isEmpty();
+		LeaseRecoverer manual = new LeaseRecoverer(new PostgresLeases(this.jdbc, LEASE), this.heartbeat, this.listeners,
+				RunMode.manual());
+		assertThat(manual.recover(true)).isEmpty();
 	}
 
 	@Test

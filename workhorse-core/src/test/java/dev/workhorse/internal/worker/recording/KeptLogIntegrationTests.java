@@ -52,7 +52,7 @@ class KeptLogIntegrationTests extends AbstractPartsTests {
 	@Test
 	void otherHandlersStoreNothing() {
 		Attempt attempt = attempt();
-		attempt.log("line");
+		attempt.context().log("line");
 		this.progress.runOnce();
 		this.runner.run(attempt);
 		this.recorder.runOnce();
@@ -100,11 +100,11 @@ class KeptLogIntegrationTests extends AbstractPartsTests {
 	void attemptThatLostItsLeaseOverwritesNothing() {
 		Attempt stale = logging("old");
 		execute("update workhorse.job_run set state = 'ready', worker = null, started_at = null, lease_until = null");
-		attempt(stale.jobId()).log("new");
+		attempt(stale.jobId()).context().log("new");
 		this.progress.runOnce();
 		this.runner.run(stale);
 		this.recorder.runOnce();
-		assertThat(stale.isLeaseLost()).isTrue();
+		assertThat(stale.context().isLeaseLost()).isTrue();
 		assertThat(storedLines()).containsExactly("new");
 	}
 
@@ -114,10 +114,10 @@ class KeptLogIntegrationTests extends AbstractPartsTests {
 		this.progress.runOnce();
 		assertThat(select("select value is null and stored_at is null from workhorse.job_progress").column())
 			.containsExactly(true);
-		attempt.progress(7);
+		attempt.context().progress(7);
 		this.progress.runOnce();
 		assertThat(storedLines()).containsExactly("first");
-		attempt.log("second");
+		attempt.context().log("second");
 		this.progress.runOnce();
 		assertThat(select("select value from workhorse.job_progress").column()).containsExactly("7");
 	}
@@ -125,7 +125,7 @@ class KeptLogIntegrationTests extends AbstractPartsTests {
 	private Attempt logging(String line) {
 		handle(work((payload, job) -> null).keepLog(KeepLog.ALWAYS));
 		Attempt attempt = attempt();
-		attempt.log(line);
+		attempt.context().log(line);
 		return attempt;
 	}
 

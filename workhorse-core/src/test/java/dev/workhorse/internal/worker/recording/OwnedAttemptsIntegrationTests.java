@@ -9,6 +9,7 @@ import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
 import dev.workhorse.internal.worker.attempt.AttemptThread;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
+import dev.workhorse.internal.worker.attempt.Ending;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,7 +34,8 @@ class OwnedAttemptsIntegrationTests extends AbstractPartsTests {
 
 	@Test
 	void retryIsAnnouncedWithItsDelay() {
-		this.owned.recorded(AttemptResult.retried(attempt(), "{}", MINUTE, Duration.ZERO));
+		this.owned.recorded(AttemptResult.retried(attempt(), "{}", MINUTE, Duration.ZERO),
+				Ending.of(Ending.Kind.RETRIED));
 		assertThat(this.told).containsExactly("scheduled PT1M");
 	}
 
@@ -41,8 +43,7 @@ class OwnedAttemptsIntegrationTests extends AbstractPartsTests {
 	@CsvSource({ "failed, true", "superseded, false" })
 	void followerWakesThePromoterAndAFailureJobItsQueue(String ending, boolean ready) {
 		Attempt attempt = attempt();
-		attempt.awaitedBy(true, false);
-		record(attempt, ending);
+		this.owned.recorded(AttemptResult.released(attempt), new Ending(Ending.Kind.of(ending), true, false));
 		assertThat(this.told).isEqualTo((ready) ? List.of("ready q", "scheduled PT0S") : List.of("scheduled PT0S"));
 	}
 
@@ -50,6 +51,15 @@ class OwnedAttemptsIntegrationTests extends AbstractPartsTests {
 	void endOfAWatchedJobIsTold() {
 		Attempt attempt = attempt(job("watched = true"));
 		this.runner.run(attempt);
+		this.recorder.runOnce();
+		assertThat(this.told).containsExactly("watched end");
+	}
+
+	@Test
+	void endOfAWatchedJobIsToldEvenIfTheConfirmationOfItsCommitIsLost() {
+		AttemptResult result = AttemptResult.succeeded(attempt(job("watched = true")), null, Duration.ZERO);
+		this.attempts.record(List.of(result));
+		this.recorder.record(result);
 		this.recorder.runOnce();
 		assertThat(this.told).containsExactly("watched end");
 	}
@@ -87,13 +97,13 @@ class OwnedAttemptsIntegrationTests extends AbstractPartsTests {
 	void lostLeaseIsToldOnceAndNotForASupersededOrErasedJob() {
 		Attempt lost = attempt();
 		Attempt superseded = attempt();
-		this.owned.lost(lost, false);
-		this.owned.lost(lost, false);
-		this.owned.lost(superseded, true);
-		this.owned.lost(superseded, false);
-		this.owned.erased(attempt());
+		this.owned.lost(lost, Ending.Kind.LOST);
+		this.owned.lost(lost, Ending.Kind.LOST);
+		this.owned.lost(superseded, Ending.Kind.SUPERSEDED);
+		this.owned.lost(superseded, Ending.Kind.LOST);
+		this.owned.lost(attempt(), Ending.Kind.ERASED);
 		assertThat(this.told).containsExactly("lease lost");
-		assertThat(superseded.isSuperseded()).isTrue();
+		assertThat(superseded.context().isSuperseded()).isTrue();
 		assertThat(this.runner.run(lost)).isFalse();
 	}
 
@@ -116,7 +126,7 @@ class OwnedAttemptsIntegrationTests extends AbstractPartsTests {
 
 	@Test
 	void handlerThatNeverCountedFreesNothing() {
-		this.owned.lost(attempt(), true);
+		this.owned.lost(attempt(), Ending.Kind.SUPERSEDED);
 		this.recorder.runOnce();
 		assertThat(this.told).isEmpty();
 	}
@@ -167,12 +177,13 @@ class OwnedAttemptsIntegrationTests extends AbstractPartsTests {
 		this.owned.onErased(erased.jobId());
 		assertThat(this.owned.all()).isEmpty();
 		assertThat(this.owned.known()).contains(superseded.lease());
-		assertThat(List.of(superseded, erased)).extracting(Attempt::isSuperseded, Attempt::isCancelled, Attempt::isOver)
+		assertThat(List.of(superseded, erased))
+			.extracting((each) -> each.context().isSuperseded(), Attempt::isCancelled, Attempt::isOver)
 			.containsExactly(tuple(true, false, true), tuple(false, true, true));
 	}
 
 	private void record(Attempt attempt, String ending) {
-		this.owned.recorded(AttemptResult.released(attempt).recordedAs(ending));
+		this.owned.recorded(AttemptResult.released(attempt), Ending.of(Ending.Kind.of(ending)));
 	}
 
 }

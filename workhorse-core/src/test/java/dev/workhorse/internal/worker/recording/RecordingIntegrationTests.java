@@ -124,7 +124,7 @@ class RecordingIntegrationTests extends AbstractPartsTests {
 		JsonNode plain = JsonText.read(AttemptError.json(new IOException(), attempt));
 		assertThat(plain.get("cause").isNull()).isTrue();
 		assertThat(plain.has("log")).isFalse();
-		attempt.log("line");
+		attempt.context().log("line");
 		JsonNode error = JsonText.read(AttemptError.json(new IllegalStateException(new IOException("gone")), attempt));
 		assertThat(Stream.of("/cause", "/node", "/log/0").map((pointer) -> error.at(pointer).asText()))
 			.containsExactly("java.io.IOException", "node", "line");
@@ -136,8 +136,8 @@ class RecordingIntegrationTests extends AbstractPartsTests {
 	void payloadLeavesTheMemoryOfItsAttemptOnceItIsRead() {
 		Attempt attempt = attempt();
 		assertThat(attempt.job().payload()).isNull();
-		assertThat(attempt.takePayload()).isEqualTo("1");
-		assertThatNullPointerException().isThrownBy(attempt::takePayload);
+		assertThat(attempt.payload().take()).isEqualTo("1");
+		assertThatNullPointerException().isThrownBy(attempt.payload()::take);
 	}
 
 	@ParameterizedTest

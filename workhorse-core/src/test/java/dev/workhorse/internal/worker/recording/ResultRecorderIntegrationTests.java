@@ -104,7 +104,7 @@ class ResultRecorderIntegrationTests extends AbstractPartsTests {
 		setRun(attempt.jobId(), "fence = fence + 1");
 		setJob(attempt.jobId(), "options = '{\"erased\": true}'");
 		this.recorder.runOnce();
-		assertThat(attempt.isLeaseLost()).isTrue();
+		assertThat(attempt.context().isLeaseLost()).isTrue();
 		assertThat(this.told).isEmpty();
 	}
 
@@ -142,12 +142,12 @@ class ResultRecorderIntegrationTests extends AbstractPartsTests {
 	void progressIsStoredOnceAndThatOfAnEndedAttemptWithItsResult() {
 		Attempt running = attempt();
 		Attempt ended = attempt();
-		running.progress(1);
-		ended.progress(2);
+		running.context().progress(1);
+		ended.context().progress(2);
 		this.runner.run(ended);
 		this.progress.runOnce();
 		assertThat(select("select value from workhorse.job_progress").column()).containsExactly("1");
-		assertThat(running.unstoredProgress()).hasNullValue();
+		assertThat(running.context().unstoredProgress()).hasNullValue();
 		this.recorder.runOnce();
 		assertThat(select("select value from workhorse.job_progress").column()).containsExactlyInAnyOrder("1", "2");
 	}
@@ -179,7 +179,7 @@ class ResultRecorderIntegrationTests extends AbstractPartsTests {
 		finally {
 			this.database.jdbc().execute("drop function workhorse.refuse cascade");
 		}
-		assertThat(attempt.isLeaseLost()).isTrue();
+		assertThat(attempt.context().isLeaseLost()).isTrue();
 	}
 
 	@Test
@@ -200,7 +200,7 @@ class ResultRecorderIntegrationTests extends AbstractPartsTests {
 		execute("insert into workhorse.job_outcome (job_id, state, attempt, finished_at) values (?, ?, 1, ?)",
 				attempt.jobId(), state, NOW);
 		this.recorder.runOnce();
-		assertThat(attempt).extracting(Attempt::isSuperseded, Attempt::isLeaseLost)
+		assertThat(attempt).extracting((each) -> each.context().isSuperseded(), (each) -> each.context().isLeaseLost())
 			.containsExactly(superseded, superseded);
 		assertThat(this.owned.all()).isEmpty();
 	}
