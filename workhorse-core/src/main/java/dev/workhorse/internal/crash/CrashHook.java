@@ -6,9 +6,9 @@ import dev.workhorse.handler.JobContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a crash test cut off the handlers that a manual node calls on this thread. Nothing
- * of such a call is recorded, and its jobs lose their leases. A worker never looks for a
- * hook.
+ * Lets a crash test cut off the handlers that a manual node calls on this thread. No
+ * result of a crashed call is recorded, and its jobs lose their leases. A worker never
+ * looks for a hook.
  */
 public abstract class CrashHook {
 
@@ -19,7 +19,7 @@ public abstract class CrashHook {
 	}
 
 	/**
-	 * Apply this hook to the jobs that some work runs on this thread.
+	 * Apply this hook to the jobs that the given code runs on this thread.
 	 */
 	public final int during(IntSupplier work) {
 		CrashHook outer = OF_THREAD.get();

@@ -19,15 +19,15 @@ import dev.workhorse.operations.JobState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A child that a handler waits for, as it stands now.
+ * The current state of a child that a handler waits for.
  *
  * @param child the child, whose end is {@code purged} if it was removed
- * @param live whether it has not ended
+ * @param live whether the child has not ended yet
  * @param result its result as JSON text
  * @param resultBytes the size of its result, even if that was not loaded
  * @param awaited whether its parent has waited for it before
- * @param until when that wait is over at the latest, {@code null} for no limit
- * @param late whether it did not end in time
+ * @param until when the earlier wait times out, {@code null} for no limit
+ * @param late whether the child did not end before the timeout
  */
 record AwaitedChild(Child child, boolean live, @Nullable String result, long resultBytes, boolean awaited,
 		@Nullable Instant until, boolean late) {
@@ -53,8 +53,8 @@ record AwaitedChild(Child child, boolean live, @Nullable String result, long res
 	}
 
 	/**
-	 * Wait for children that have not ended: the rest of the time if all of them have
-	 * been waited for before.
+	 * Create the wait for children that have not ended. If the parent has waited for all
+	 * of them before, the earlier timeout still applies.
 	 */
 	static WaitRequest request(List<AwaitedChild> live, @Nullable Duration timeout, @Nullable Duration recheck) {
 		Instant earliest = live.stream()

@@ -8,17 +8,17 @@ import java.util.UUID;
 import dev.workhorse.handler.PermanentFailureException;
 
 /**
- * A child that cannot start while its parent, or an ancestor, holds its key in an ordered
- * queue.
+ * A child that cannot start while its parent, or an ancestor, owns the child's
+ * concurrency key in an ordered queue.
  *
  * @param name the name of the child
  * @param queue the ordered queue
- * @param keyOwnerId the job that holds the key
- * @param keyOwnerWaits whether that job cannot end before the child does
+ * @param keyOwnerId the job that owns the key
+ * @param keyOwnerWaits whether the key owner cannot end before the child does
  */
 record BlockedChild(String name, String queue, UUID keyOwnerId, boolean keyOwnerWaits) {
 
-	/** When to check again whether the holder has begun to wait. */
+	/** When to check again whether the key owner has begun to wait. */
 	static final Duration RECHECK = Duration.ofSeconds(10);
 
 	static BlockedChild read(ResultSet row, int index) throws SQLException {

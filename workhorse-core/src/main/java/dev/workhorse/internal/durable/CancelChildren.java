@@ -41,7 +41,8 @@ public final class CancelChildren {
 	}
 
 	/**
-	 * Cancel the children of jobs that ended after somebody asked for that.
+	 * Cancel the children of jobs that were asked to cancel while they ran, and have
+	 * ended since.
 	 */
 	public static void ofEndedParents(SchemaJdbc jdbc) {
 		jdbc.inTransaction(() -> {

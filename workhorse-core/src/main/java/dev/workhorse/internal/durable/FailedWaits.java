@@ -11,8 +11,9 @@ import dev.workhorse.internal.observation.Causes;
 /**
  * Tracks the waits of one attempt that timed out or met a failed child, and whether the
  * handler went on without them. A retry of the dead letter repeats only the waits that
- * stopped the handler: those among the causes of its error, and those that no other step
- * followed. Synchronized, because a timeout ends the attempt on another thread.
+ * stopped the handler. Those are the waits whose exceptions are among the causes of the
+ * handler's error, and the waits that no other step followed. Synchronized, because a
+ * timeout ends the attempt on another thread.
  */
 public final class FailedWaits {
 
@@ -40,7 +41,7 @@ public final class FailedWaits {
 	 * Add the members to an attempt's stored error that the SQL functions
 	 * {@code wait_was_caught}, {@code fatal_children} and {@code failed_at_child} read.
 	 * @param error the exception that ended the attempt
-	 * @param stored its stored form
+	 * @param stored the JSON of the error, to which the members are added
 	 */
 	public synchronized void describe(Throwable error, ObjectNode stored) {
 		if (this.failures.isEmpty()) {

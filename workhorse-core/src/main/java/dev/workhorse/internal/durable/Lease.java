@@ -10,10 +10,12 @@ import dev.workhorse.internal.sql.SqlArrays;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * The claim of an attempt on its job, which every write of the attempt must carry.
+ * The right of an attempt to change its job. Every write of the attempt presents the
+ * lease, and the database refuses it if the job's fence has changed.
  *
  * @param jobId the job
- * @param fence the fence of the claim
+ * @param fence the job's fencing token at the claim, which every claim and recovery
+ * raises
  */
 public record Lease(UUID jobId, long fence) {
 
@@ -26,7 +28,7 @@ public record Lease(UUID jobId, long fence) {
 	}
 
 	/**
-	 * Several leases as the arrays that statements for batches take.
+	 * Convert leases to the array parameters {@code :job_ids} and {@code :fences}.
 	 */
 	public static MapSqlParameterSource values(Collection<Lease> leases) {
 		return new MapSqlParameterSource("job_ids", SqlArrays.uuid(leases.stream().map(Lease::jobId).toList()))

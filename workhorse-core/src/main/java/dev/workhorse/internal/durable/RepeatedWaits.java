@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stops a loop that uses one name for all its waits. Only the first of them waits, so the
  * loop would spin. Some repeats are legitimate: a retry inside the handler passes its
- * sleeps again, a loop with a new step in each round gets somewhere, and a handler may
+ * sleeps again, a loop with a new step in each round makes progress, and a handler may
  * ask for the same event wherever it needs the payload.
  */
 final class RepeatedWaits {

@@ -3,9 +3,10 @@ package dev.workhorse.internal.durable;
 import org.springframework.transaction.support.TransactionSynchronization;
 
 /**
- * Leaves a handler whose transaction may keep an effect from being stored. It is an
- * {@code Error}, so that no {@code catch (Exception)} takes it for a failure of the
- * effect's call. If the handler catches it all the same, it prevents the commit.
+ * Thrown through a handler whose transaction may keep an effect from being stored, so
+ * that the handler rolls back and runs again. It is an {@code Error}, so that no
+ * {@code catch (Exception)} mistakes it for a failure of the effect's work. If the
+ * handler catches it anyway, it prevents the commit as a transaction synchronization.
  */
 final class RollbackAndRerun extends Error implements TransactionSynchronization {
 

@@ -4,7 +4,7 @@ import dev.workhorse.PrintableText;
 import dev.workhorse.handler.SuspendExecution;
 
 /**
- * Leaves a handler because a step has to wait.
+ * Thrown through a handler to suspend its attempt, because a step has to wait.
  */
 public final class Suspension extends SuspendExecution {
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind what kind of step waits
  * @param steps the steps that wait: several for children, otherwise one
- * @param time when the wait is over at the latest
+ * @param time when the wait times out
  * @param event the event it waits for, {@code null} for another kind of step
  */
 public record WaitRequest(StepKind kind, List<WaitStep> steps, WaitTime time, @Nullable AwaitedEvent event) {
@@ -27,7 +27,7 @@ public record WaitRequest(StepKind kind, List<WaitStep> steps, WaitTime time, @N
 	}
 
 	/**
-	 * The wait as the statement that suspends attempts reads it.
+	 * Convert the wait to the JSON that {@code suspend-attempts.sql} reads.
 	 * @param deadline the time after which the job does not continue, {@code null} for
 	 * none
 	 * @return the wait as JSON
@@ -74,7 +74,7 @@ public record WaitRequest(StepKind kind, List<WaitStep> steps, WaitTime time, @N
 	}
 
 	/**
-	 * An event that is waited for.
+	 * The event that a step waits for.
 	 *
 	 * @param name its name
 	 * @param filter the values its payload must have, as a JSON object by JSON pointer
@@ -89,7 +89,7 @@ public record WaitRequest(StepKind kind, List<WaitStep> steps, WaitTime time, @N
 	}
 
 	/**
-	 * When a wait is over at the latest: at a time, or some time from now, or never.
+	 * When a wait times out: after a delay, at a given time, or never.
 	 *
 	 * @param delay how long from now
 	 * @param until the time

@@ -1,5 +1,6 @@
 /**
- * The steps of handlers: what they have done and wait for, and their children.
+ * The durable steps of handlers: checkpoints, effects, sleeps, children and waits for
+ * events.
  */
 @NullMarked
 package dev.workhorse.internal.durable;

@@ -7,11 +7,14 @@ import dev.workhorse.internal.observation.Causes;
 import org.springframework.transaction.UnexpectedRollbackException;
 
 /**
- * Explains and recognizes the rollback of a handler that did not ask for one by throwing.
+ * Recognizes and explains rollbacks that happen although the handler threw no exception
+ * of its own.
  */
 public final class Rollbacks {
 
-	/** PostgreSQL raises it for nothing but a statement in an aborted transaction. */
+	/**
+	 * The SQLSTATE that PostgreSQL raises only for a statement in an aborted transaction.
+	 */
 	private static final String IN_FAILED_TRANSACTION = "25P02";
 
 	private Rollbacks() {
@@ -36,7 +39,8 @@ public final class Rollbacks {
 	}
 
 	/**
-	 * Whether an error only says that an earlier failure has doomed the transaction.
+	 * Whether an error only says that an earlier failure has aborted the transaction or
+	 * made it rollback-only.
 	 */
 	public static boolean isConsequence(Throwable error) {
 		return foundTransactionAborted(error)

@@ -1,6 +1,6 @@
 /**
  * The rules for a handler's transaction, whether Workhorse begins it or Spring's
- * {@code @Transactional}. The starter uses this package, and no other internal one.
+ * {@code @Transactional}. Spring Boot's auto-configuration uses this package.
  */
 @NullMarked
 package dev.workhorse.internal.handler;

@@ -56,9 +56,11 @@ public final class ManualRuns {
 	}
 
 	private Optional<Attempt> pollAndRun(@Nullable UUID jobId) {
-		// an outage may have left a result and its effect unstored
+		// An outage during an earlier run may have left a result and its effect
+		// unstored.
 		finish(this.loops.recorder());
-		// before the promoter: a job may have waited for an event
+		// Dispatch events before the promoter runs, because a job may be waiting for
+		// one.
 		finish(this.loops.events());
 		finish(this.loops.promoter());
 		this.loops.recurring().runAsked();
@@ -67,7 +69,8 @@ public final class ManualRuns {
 			Attempt attempt = runHandler(claimed, jobId != null);
 			this.pauses.storeOpening(attempt.queue());
 			finish(this.loops.recorder());
-			// giving way or a crash is no run, unless the job had committed its end
+			// Run the job again if it had to roll back for an effect, or if it crashed
+			// before committing its result.
 			boolean unfinished = this.loops.leases().recoverCrashed() || attempt.steps().effects().mustRerun();
 			return (unfinished) ? pollAndRun(jobId).orElse(attempt) : attempt;
 		});
@@ -103,13 +106,13 @@ public final class ManualRuns {
 	}
 
 	/**
-	 * The loops whose rounds a manual run makes.
+	 * The loops that a manual run drives on the caller's thread.
 	 *
 	 * @param events turns events into jobs
 	 * @param promoter makes due jobs ready
 	 * @param recurring turns schedules into jobs
 	 * @param recorder stores results
-	 * @param leases keeps leases
+	 * @param leases renews leases
 	 */
 	record Loops(Loop events, Loop promoter, RecurringDispatcher recurring, Loop recorder, ManualLeases leases) {
 

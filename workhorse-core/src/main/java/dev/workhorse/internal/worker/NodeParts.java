@@ -13,7 +13,8 @@ import dev.workhorse.internal.worker.recording.OwnedAttempts;
 import dev.workhorse.internal.worker.scan.OldSnapshot;
 
 /**
- * The parts of a started node through which tests step its loops for one job store.
+ * Exposes the worker's parts for one job store, so that tests can run its loops step by
+ * step.
  *
  * @param loops all loops of the store, whether or not they run
  * @param dispatchers the loops that claim, by queue

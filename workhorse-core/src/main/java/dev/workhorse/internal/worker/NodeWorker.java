@@ -13,7 +13,7 @@ import dev.workhorse.internal.worker.lease.CrashQuarantine;
 
 /**
  * The part of a worker that all job stores of a node share: handlers, slots and a timer.
- * It works once.
+ * It cannot be started again after {@link #close()}.
  */
 public final class NodeWorker {
 
@@ -59,7 +59,8 @@ public final class NodeWorker {
 	}
 
 	/**
-	 * Replace the slots of handlers whose database hangs, until the next call.
+	 * Add a spare slot for each handler whose database hangs. The spare slots stay until
+	 * the next call of this method.
 	 * @param stuck the number of such handlers by queue
 	 */
 	public void replaceSlots(Map<String, Integer> stuck) {

@@ -15,7 +15,7 @@ import org.slf4j.MDC;
  * while the store is idle.
  *
  * @param store the name of the store
- * @param idleness tells whether it is idle
+ * @param idleness tells whether the store is idle
  */
 public record StoreLoops(String store, Idleness idleness) {
 
@@ -61,8 +61,8 @@ public record StoreLoops(String store, Idleness idleness) {
 	}
 
 	/**
-	 * Lengthen the regular wait of a loop while the store is idle. Other waits have a
-	 * reason, and stay.
+	 * Lengthen the regular wait of a loop while the store is idle. Any other wait that
+	 * the loop asks for, such as a retry, stays as it is.
 	 */
 	public void slowDown(Loop loop, Duration regular, int factor) {
 		loop.adjustWaits(

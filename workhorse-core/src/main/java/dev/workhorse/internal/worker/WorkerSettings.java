@@ -16,18 +16,22 @@ import dev.workhorse.internal.worker.dispatch.QueueDispatcher;
  *
  * @param name how the node is shown to people
  * @param queues the queues it works on
- * @param lease how long a claim holds without a heartbeat
- * @param pollInterval how often to look for jobs that no wake-up has told of
- * @param maxPostponement how long a job can be postponed before that counts as attempts
+ * @param lease how long a claim stays valid without a heartbeat
+ * @param pollInterval how often to look for jobs that no notification has announced
+ * @param maxPostponement how long a job can be postponed before its postponements count
+ * as attempts
  * @param handlerThreads makes the threads that handlers run on
  */
 public record WorkerSettings(String name, Map<String, QueueSettings> queues, Duration lease, Duration pollInterval,
 		Duration maxPostponement, ThreadFactory handlerThreads) {
 
-	/** The payloads of claimed jobs take one part in so many of the heap. */
+	/**
+	 * The heap's size is divided by this number to get the memory for the payloads of
+	 * claimed jobs.
+	 */
 	private static final int HEAP_PER_CLAIMED = 16;
 
-	/** A payload of so many bytes always comes with its claim. */
+	/** A payload of up to this many bytes always comes with its claim. */
 	private static final int SHORT_PAYLOAD = 2_048;
 
 	public WorkerSettings {
@@ -38,9 +42,9 @@ public record WorkerSettings(String name, Map<String, QueueSettings> queues, Dur
 		Bounds.window("maxPostponement", maxPostponement);
 	}
 
-	private static void between(String field, Duration value, Duration least, Duration most) {
-		if (value.compareTo(least) < 0 || value.compareTo(most) > 0) {
-			throw new InvalidRequestException(field, "%s to %s".formatted(least, most), value.toString());
+	private static void between(String field, Duration value, Duration min, Duration max) {
+		if (value.compareTo(min) < 0 || value.compareTo(max) > 0) {
+			throw new InvalidRequestException(field, "%s to %s".formatted(min, max), value.toString());
 		}
 	}
 
@@ -62,8 +66,9 @@ public record WorkerSettings(String name, Map<String, QueueSettings> queues, Dur
 	}
 
 	/**
-	 * How many bytes a payload may have that comes with its claim. A longer one is read
-	 * when its attempt begins, so that waiting jobs take a small part of the heap.
+	 * The size in bytes of the longest payload that comes with its claim. A longer
+	 * payload is read when its attempt begins, so that waiting jobs take a small part of
+	 * the heap.
 	 */
 	int longestClaimedPayload() {
 		long jobs = slots() + (long) this.queues.size() * QueueDispatcher.MAX_AHEAD;

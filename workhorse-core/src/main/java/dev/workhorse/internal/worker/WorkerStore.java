@@ -17,8 +17,8 @@ import dev.workhorse.internal.worker.recording.FailureLog;
  * @param jdbc runs statements on the worker's own connections
  * @param recurring creates the jobs of recurring jobs
  * @param wakeUps announces new work
- * @param listeners notified of what happens
- * @param failures logs what fails
+ * @param listeners the listeners for metrics and other observations
+ * @param failures logs failed attempts and dead letters
  * @param awaited whether a caller on this node waits for the result of a job
  * @param loops the store's loops that do not belong to the worker
  */

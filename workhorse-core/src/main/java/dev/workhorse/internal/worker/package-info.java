@@ -1,8 +1,6 @@
 /**
- * The worker of a node, which {@code WorkerPool} assembles. Each subpackage imports only
- * those that follow it: {@code poll}, {@code dispatch}, {@code claim}, {@code call},
- * {@code lease}, {@code recording}, {@code attempt}, and last {@code pause} and
- * {@code scan}.
+ * The worker of a node, which {@code WorkerPool} assembles. The map in
+ * {@code docs/architecture.md} says which subpackage may import which.
  * <p>
  * A transactional handler locks its run and checks the fence just before it commits, so
  * its steps need no lock. Other steps lock the run {@code for key share}, and ending a

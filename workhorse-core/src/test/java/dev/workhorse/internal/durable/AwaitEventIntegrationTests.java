@@ -154,7 +154,7 @@ class AwaitEventIntegrationTests {
 				emit("race-" + i, i);
 			}
 			else if (i > 15 && i % 3 == 1) {
-				// just about when its time is over
+				// at about the moment when the wait times out
 				emit("race-" + (i - 15), i);
 			}
 			Work.simulate(Duration.ofMillis(20));

@@ -62,7 +62,7 @@ class BlockedChildrenIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void ancestorWhoseQueueIsNotOrderedHoldsNoKey() {
+	void ancestorWhoseQueueIsNotOrderedOwnsNoKey() {
 		handle("plain", (text, job) -> {
 			job.invokeChild("child", "unhandled", text, ChildOptions.defaults().concurrencyKey("ada"));
 			return job.awaitChild("child", String.class);

@@ -61,9 +61,9 @@ class ChildrenIntegrationTests {
 	}
 
 	@Test
-	void hundredChildrenFanOutAndInWhileTheParentHoldsNoWorker() {
+	void hundredChildrenFanOutAndInWhileTheParentUsesNoSlot() {
 		AtomicInteger runs = new AtomicInteger();
-		// one slot for parent and children: a parent that held it would never end
+		// one slot for parent and children: a parent that kept the slot would never end
 		this.nodes.start((node) -> node.workOn("default", 1)
 			.handler(square())
 			.handler(Nodes.handling("sum", Integer.class, (count, job) -> {
@@ -159,7 +159,7 @@ class ChildrenIntegrationTests {
 	}
 
 	@Test
-	void cancelledParentTakesTheChildrenWithItThatAreToGoWithIt() {
+	void cancellingAParentCancelsOnlyTheChildrenThatAskForIt() {
 		CompletableFuture<Void> release = new CompletableFuture<>();
 		ChildOptions together = ChildOptions.defaults().cancelWithParent();
 		this.nodes.start((node) -> node.handler(Nodes.handling("family", String.class, (payload, job) -> {
@@ -196,7 +196,7 @@ class ChildrenIntegrationTests {
 	}
 
 	@Test
-	void parentThatIsAskedToGiveUpWhileItsLeaseIsLostTakesItsChildrenWithIt() {
+	void cancellingAParentWhoseLeaseIsLostCancelsItsChildren() {
 		UUID parent = database.queue().enqueue("lost", "x");
 		database.jdbc()
 			.update("update workhorse.job_run set state = 'running', attempt = 1, fence = 1, worker = gen_random_uuid(),"

@@ -38,8 +38,8 @@ import org.springframework.util.function.ThrowingConsumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Steps in an open transaction hold up nobody, whether the handler is transactional or
- * begins a transaction itself.
+ * Steps in an open transaction block no other session, whether the handler is
+ * transactional or begins a transaction itself.
  */
 @ParameterizedClass
 @ValueSource(booleans = { true, false })

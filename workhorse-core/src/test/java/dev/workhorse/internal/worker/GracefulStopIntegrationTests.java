@@ -124,7 +124,7 @@ class GracefulStopIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { 0, 300 })
-	void whatIsLeftIsReleasedWithoutCostingAnAttempt(long graceMillis) {
+	void unfinishedJobsAreReleasedWithoutCostingAnAttempt(long graceMillis) {
 		CountDownLatch end = new CountDownLatch(1);
 		AtomicInteger interrupted = new AtomicInteger();
 		Workhorse node = this.nodes
@@ -133,7 +133,7 @@ class GracefulStopIntegrationTests {
 		for (int i = 0; i < 2; i++) {
 			jobs.add(node.queue().enqueue("left", "block", EnqueueOptions.defaults().queue("left")));
 		}
-		// claimed is not begun yet
+		// a claimed job may not have begun yet
 		Polling.await("both handlers wait").until(() -> this.waiting.get() == 2);
 		node.stop(Duration.ofMillis(graceMillis));
 		assertThat(interrupted).hasValue(2);
@@ -271,7 +271,7 @@ class GracefulStopIntegrationTests {
 	}
 
 	@Test
-	void attemptThatWaitsTooLongForAThreadIsGivenBack() {
+	void attemptThatWaitsTooLongForAThreadIsReleased() {
 		CountDownLatch end = new CountDownLatch(1);
 		EnqueueOptions options = EnqueueOptions.defaults().queue("wait");
 		Workhorse node = startThatClaimsAhead("wait", handler("wait", end, new AtomicInteger()));

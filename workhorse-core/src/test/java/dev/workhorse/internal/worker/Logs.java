@@ -11,7 +11,7 @@ import ch.qos.logback.core.AppenderBase;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is logged between its creation and its end.
+ * Captures the log messages from its creation until it is closed.
  */
 public final class Logs implements AutoCloseable {
 
@@ -60,7 +60,7 @@ public final class Logs implements AutoCloseable {
 	}
 
 	/**
-	 * What was logged with a stack trace, or in several lines.
+	 * The messages that were logged with a stack trace, or in several lines.
 	 */
 	public List<String> traces() {
 		return this.events.stream()

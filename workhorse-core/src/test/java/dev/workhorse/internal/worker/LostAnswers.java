@@ -22,7 +22,7 @@ public final class LostAnswers extends DelegatingDataSource {
 	private final AtomicInteger left = new AtomicInteger();
 
 	/**
-	 * Create it.
+	 * Create the data source.
 	 * @param target where statements go
 	 * @param part what the statements contain whose answers are lost
 	 */
@@ -72,7 +72,7 @@ public final class LostAnswers extends DelegatingDataSource {
 	}
 
 	/**
-	 * What becomes of an answer.
+	 * Decides whether an answer is lost.
 	 */
 	private interface Answer {
 

@@ -83,7 +83,7 @@ class RevokedCatalogsIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "pg_locks", "function pg_lock_status", "function pg_blocking_pids" })
-	void handlerGivesWayToACallerThatHasItsRunWithout(String object) {
+	void handlerRollsBackForACallerThatLockedItsRunWithout(String object) {
 		this.admin.execute("revoke all on " + object + " from public");
 		CompletableFuture<Void> started = new CompletableFuture<>();
 		CompletableFuture<Void> callerHasRun = new CompletableFuture<>();

@@ -84,7 +84,7 @@ public enum Waits {
 	}
 
 	/**
-	 * Stop a node without a grace period. If it holds attempts but no thread records
+	 * Stop a node without a grace period. If the node owns attempts but no thread records
 	 * results, as on a manual node, skip its wait for them.
 	 */
 	public static void stop(Workhorse node) {

@@ -3,9 +3,9 @@ package dev.workhorse.internal.worker.attempt;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * How far an attempt has come. Whoever ends it first decides which result is recorded:
- * its handler, its timeout, or the stop of the node. Each change returns whether this
- * call made it.
+ * How far an attempt has come on this node. The handler, the timeout and a stop of the
+ * node race to end a running attempt, and the winner decides which result is recorded. A
+ * method that changes the stage returns whether this call changed it.
  */
 public final class AttemptStage {
 
@@ -20,7 +20,7 @@ public final class AttemptStage {
 	private volatile boolean returned;
 
 	/**
-	 * Begin to run.
+	 * Move from claimed to running.
 	 * @return whether the handler is to be called
 	 */
 	public boolean begin() {
@@ -51,7 +51,7 @@ public final class AttemptStage {
 	}
 
 	/**
-	 * Take that back, because the commit failed.
+	 * Undo {@link #beginCommit()}, because the commit has failed.
 	 */
 	public void reopen() {
 		this.stage.compareAndSet(Stage.COMMITTING, Stage.RUNNING);
@@ -79,7 +79,8 @@ public final class AttemptStage {
 	}
 
 	/**
-	 * Whether the handler's transaction has recorded how the attempt ended.
+	 * Whether the handler's transaction has recorded the result. Ask only after the
+	 * transaction has ended, because a commit that is still under way counts, too.
 	 */
 	public boolean isCommitted() {
 		return this.stage.get() == Stage.COMMITTING;
@@ -90,8 +91,8 @@ public final class AttemptStage {
 	}
 
 	/**
-	 * Whether a timeout or a stop of the node has ended the attempt, rather than its
-	 * handler.
+	 * Whether a timeout, an abort or a stop of the node has ended the attempt, rather
+	 * than its handler.
 	 */
 	public boolean wasCutShort() {
 		return hasTimedOut() || this.stage.get() == Stage.ABANDONED;

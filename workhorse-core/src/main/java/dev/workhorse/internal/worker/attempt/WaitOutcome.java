@@ -17,8 +17,9 @@ import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.UnexpectedRollbackException;
 
 /**
- * Decides how an attempt ends whose handler has reached a wait. The wait is stored only
- * if the handler left through it, and the work before it has not been rolled back.
+ * Decides the result of an attempt whose handler has reached a wait. The wait is stored
+ * only if the handler let the {@link Suspension} propagate, and the work before the wait
+ * was not rolled back.
  */
 public final class WaitOutcome {
 
@@ -28,7 +29,7 @@ public final class WaitOutcome {
 	}
 
 	/**
-	 * Suspend an attempt, or throw why it cannot wait.
+	 * Suspend an attempt, or throw an exception that explains why it cannot wait.
 	 * @param thrown what the handler threw, {@code null} if it returned
 	 */
 	public static AttemptResult of(Attempt attempt, Suspension suspension, @Nullable Throwable thrown,
@@ -44,12 +45,15 @@ public final class WaitOutcome {
 		if (!rethrown) {
 			throw new SwallowedSuspensionException(step, thrown);
 		}
-		// returned, as interceptors must not take it for a failure
+		// The suspension is returned and not thrown, so that interceptors see no
+		// failure.
 		logger.debug("Suspended by step '{}': {}", PrintableText.of(step), attempt);
 		return AttemptResult.suspended(attempt, suspension.request(), duration);
 	}
 
-	// That is an ordinary failure, unless the wait has marked the transaction itself.
+	// A failed commit is an ordinary failure, which is retried. An
+	// UnexpectedRollbackException is different: the suspension itself has made the
+	// transaction rollback-only.
 	private static boolean isFailedCommit(Exception thrown) {
 		List<Throwable> causes = Causes.of(thrown);
 		return causes.stream().noneMatch(UnexpectedRollbackException.class::isInstance) && causes.stream()

@@ -1,5 +1,5 @@
 /**
- * One attempt at a job: its context, its stage, and the result that it ends with.
+ * One attempt at a job: the worker's state, the handler's context, and the result.
  */
 @NullMarked
 package dev.workhorse.internal.worker.attempt;

@@ -3,8 +3,8 @@ package dev.workhorse.internal.worker.call;
 import dev.workhorse.internal.json.HeapShare;
 
 /**
- * Bounds the payloads and the results of one batch. Sizes are known only after the claim,
- * so it remembers how many jobs fitted last time.
+ * Limits the memory for the payloads and results of one batch. Their sizes are known only
+ * after the claim, so the budget remembers how many jobs fitted last time.
  */
 public final class BatchBudget {
 
@@ -41,7 +41,7 @@ public final class BatchBudget {
 	}
 
 	/**
-	 * Keep later batches to the number of results that fitted into a transaction.
+	 * Limit later batches to the number of results that fitted into a transaction.
 	 */
 	void resultsOverflowed(int fitted) {
 		this.jobsByResults = Math.min(this.jobsByResults, fitted);

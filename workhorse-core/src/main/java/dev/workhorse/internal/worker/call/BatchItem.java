@@ -31,7 +31,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 
 	private boolean closed;
 
-	/** Whether its success was taken back, because its transaction rolled back. */
+	/** Whether the item's success was undone, because its transaction rolled back. */
 	private boolean rolledBack;
 
 	private @Nullable String result;
@@ -44,7 +44,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 	}
 
 	/**
-	 * Read the payload, or fail.
+	 * Read the payload. If that throws, fail this item.
 	 */
 	void read(Function<Attempt, @Nullable Object> payloads) {
 		try {
@@ -102,17 +102,17 @@ final class BatchItem implements JobItem<@Nullable Object> {
 			return json;
 		}
 		if (!transactional && inTransaction && TransactionSynchronizationManager.isSynchronizationActive()) {
-			TransactionSynchronizationManager.registerSynchronization(new TakeBackOnRollback());
-			// this also sees savepoints, and a commit that PostgreSQL turns into a
-			// rollback
-			this.attempt.context().afterRollback(this::takeBack);
+			TransactionSynchronizationManager.registerSynchronization(new UndoOnRollback());
+			// This callback also notices a rollback to a savepoint, and a commit that
+			// PostgreSQL turns into a rollback.
+			this.attempt.context().afterRollback(this::undoSuccess);
 		}
 		this.result = json;
 		this.decided = true;
 		return null;
 	}
 
-	private synchronized void takeBack() {
+	private synchronized void undoSuccess() {
 		if (this.error != null) {
 			return;
 		}
@@ -127,7 +127,8 @@ final class BatchItem implements JobItem<@Nullable Object> {
 		this.error = Objects.requireNonNull(error, "'error' must not be null");
 		this.decided = true;
 		rememberLogContext();
-		// now, because a timeout or a stop discards the results of the batch
+		// Note the pause now, because a timeout or a stop discards the results of the
+		// batch
 		RetryDecision.notePause(error, this.attempt);
 	}
 
@@ -162,7 +163,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 	}
 
 	/**
-	 * Whether the item has failed, or a rollback has taken back its success.
+	 * Whether the item has failed, or a rollback has undone its success.
 	 */
 	synchronized boolean isUnsuccessful() {
 		return this.error != null || (this.rolledBack && !this.decided);
@@ -176,7 +177,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 	}
 
 	/**
-	 * Fail the item, whatever the handler has said.
+	 * Fail the item, even if the handler has given it a result.
 	 */
 	synchronized void overrule(Throwable error) {
 		this.error = error;
@@ -197,14 +198,15 @@ final class BatchItem implements JobItem<@Nullable Object> {
 	}
 
 	/**
-	 * Ties a success to the handler's own transaction, in which it was given.
+	 * Undoes the item's success if the handler's own transaction, in which
+	 * {@code succeed} was called, does not commit.
 	 */
-	private final class TakeBackOnRollback implements TransactionSynchronization {
+	private final class UndoOnRollback implements TransactionSynchronization {
 
 		@Override
 		public void afterCompletion(int status) {
 			if (status != STATUS_COMMITTED) {
-				takeBack();
+				undoSuccess();
 			}
 		}
 

@@ -33,7 +33,7 @@ final class BatchResults {
 	}
 
 	/**
-	 * Make room for a result until the call ends. The first one always fits.
+	 * Reserve memory for a result until the call ends. The first result always fits.
 	 * @return whether it fits
 	 */
 	synchronized boolean keep(String result) {
@@ -59,8 +59,8 @@ final class BatchResults {
 	}
 
 	/**
-	 * Refuse a result that neither fits nor can be recorded before its transaction
-	 * commits, and keep later batches small enough.
+	 * Create the error for a result that does not fit into memory, and cannot be recorded
+	 * before its transaction commits. Later batches are made small enough.
 	 */
 	synchronized InvalidRequestException refuse(String result) {
 		this.budget.resultsOverflowed(this.keptResults);

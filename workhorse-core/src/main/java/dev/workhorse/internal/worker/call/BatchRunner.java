@@ -68,7 +68,7 @@ public final class BatchRunner {
 				attempt.release();
 			}
 			else if (this.calls.begin(attempt)) {
-				BatchItem item = read(attempt, results);
+				BatchItem item = toItem(attempt, results);
 				if (item != null) {
 					items.add(item);
 					bytes += attempt.payload().length();
@@ -81,7 +81,7 @@ public final class BatchRunner {
 		return items;
 	}
 
-	private @Nullable BatchItem read(Attempt attempt, BatchResults results) {
+	private @Nullable BatchItem toItem(Attempt attempt, BatchResults results) {
 		AttemptResult failure = HandlerInvoker.refuse(attempt);
 		if (failure == null) {
 			try {

@@ -5,10 +5,11 @@ import dev.workhorse.internal.transaction.CallerTransaction;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /**
- * Where the transactions of transactional handlers are.
+ * Gives access to the transactions of transactional handlers.
  *
- * @param manager begins and commits them
- * @param jobStore sees them, as they expose their connection for its {@code DataSource}
+ * @param manager begins and commits the transactions
+ * @param jobStore joins the transactions, through the connection that the manager binds
+ * to the job store's {@code DataSource}
  */
 public record HandlerTransactions(PlatformTransactionManager manager, CallerTransaction jobStore) {
 

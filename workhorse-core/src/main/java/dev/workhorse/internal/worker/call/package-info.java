@@ -1,8 +1,10 @@
 /**
- * Calls handlers for one attempt or a batch. A call passes through these classes in turn:
+ * Calls handlers for one attempt or a batch. A call passes through these classes, in this
+ * order:
  * <ol>
- * <li>{@code AttemptRunner} turns claimed jobs into attempts, and begins them.</li>
- * <li>{@code CallSupervisor} enforces the timeout, and reports and records the end.</li>
+ * <li>{@code AttemptRunner} turns claimed jobs into attempts.</li>
+ * <li>{@code CallSupervisor} has the whole course: it begins the attempts, starts the
+ * timeout, makes the call, and reports and records the results.</li>
  * <li>{@code HandlerInvoker} reads the payload, invokes the handler, and turns its return
  * value or exception into a result.</li>
  * <li>{@code CurrentCall} tells the code on the handler's thread about its attempt.</li>

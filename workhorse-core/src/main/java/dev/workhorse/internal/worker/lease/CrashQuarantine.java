@@ -10,28 +10,33 @@ import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 
 /**
- * Keeps a job that kills its JVM from taking others along. A job that has been through
- * two crashes runs apart from all other jobs of this node that have been through a crash.
- * Before that last chance, jobs run together, because most nodes die for other reasons.
+ * Keeps a job that kills its JVM from turning other jobs into dead letters. A job that
+ * has been through two crashes runs apart from all other jobs of this node that have been
+ * through a crash. After only one crash, jobs still run together, because most nodes die
+ * for other reasons.
  * <p>
- * A job that waits for its turn keeps its lease, but no slot. It is then released and
- * claimed again, so that all limits apply. Heartbeats release it too, for other nodes. A
- * job does not wait if its deadline is near, or if somebody awaits its result: that may
- * be the handler that has the turn.
+ * A job that has to wait keeps its lease, but no slot. When it may run, it is released
+ * and claimed again, so that all limits apply. Heartbeats release it too, so that other
+ * nodes can run it. A job does not wait if its deadline is near, or if a caller awaits
+ * its result, because that caller may be the handler that it would wait for.
  */
 public final class CrashQuarantine {
 
-	/** A job that has run for so long holds nobody back. */
+	/** A job that was claimed this long ago no longer blocks other jobs. */
 	static final Duration MAX_DURATION = Duration.ofMinutes(10);
 
-	/** A turn lasts until the result is stored, since a crash would lose it. */
+	/**
+	 * The admitted attempts. Each stays until its result is stored, because a crash would
+	 * lose the result.
+	 */
 	private final List<Attempt> running = new ArrayList<>();
 
 	private final List<Attempt> waiting = new ArrayList<>();
 
 	/**
-	 * Whether an attempt may begin now. If it has been through a crash, the database
-	 * learns of its beginning first, and counts a further crash only from then on.
+	 * Whether an attempt may begin now. If its job has been through a crash, first store
+	 * that the attempt begins. The database counts a further crash against the job only
+	 * from then on.
 	 * @param awaited whether a caller on this node waits for the result of a job
 	 */
 	public boolean admit(Attempt attempt, PostgresLeases leases, Predicate<UUID> awaited) {
@@ -48,7 +53,8 @@ public final class CrashQuarantine {
 		return false;
 	}
 
-	// A job that is beyond its last chance fails without a call of its handler.
+	// A job without attempts left, or with too many crashes, is harmless: it fails
+	// without a call of its handler.
 	private static boolean isSuspect(Attempt attempt) {
 		int crashes = attempt.job().crashes();
 		return crashes > 0 && crashes < ClaimedJob.MAX_CRASHES && attempt.attempt() <= attempt.maxAttempts();

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes jobs ready again whose leases are over.
+ * Makes jobs ready again whose leases have expired.
  */
 public final class LeaseRecoverer {
 
@@ -30,7 +30,10 @@ public final class LeaseRecoverer {
 
 	private final RunMode mode;
 
-	/** The leases that were expired at the last look, with the time of the first one. */
+	/**
+	 * The expired leases that the last search found, with the time when each was first
+	 * found.
+	 */
 	private Map<Lease, Long> suspects = Map.of();
 
 	public LeaseRecoverer(PostgresLeases leases, Heartbeat heartbeat, Listeners listeners, RunMode mode) {
@@ -46,24 +49,26 @@ public final class LeaseRecoverer {
 
 	/**
 	 * Recover jobs.
-	 * @param anyExpired whether any lease is over, or the node of a lingering handler is
-	 * dead
+	 * @param anyExpired whether any lease has expired, or the node of a lingering handler
+	 * is dead
 	 * @return the queues of the jobs
 	 */
 	public Set<String> recover(boolean anyExpired) {
 		long now = NodeClock.nanos();
 		List<ExpiredLease> found = (anyExpired && this.heartbeat.isSteady()) ? this.leases.findExpired() : List.of();
 		if (!this.heartbeat.isSteady()) {
-			// the search waited for a database that was away
+			// The search may have waited through an outage, after which all leases look
+			// expired.
 			found = List.of();
 		}
 		Map<Lease, Long> seen = new HashMap<>();
 		found.forEach((expired) -> seen.put(expired.lease(), this.suspects.getOrDefault(expired.lease(), now)));
 		this.suspects = seen;
-		// a live node is late to renew a row that another transaction had locked
+		// Give a live node two more heartbeats. It cannot renew a lease while another
+		// transaction has locked the row.
 		long patience = 2 * this.heartbeat.interval().toNanos();
 		List<Lease> lost = found.stream()
-			.filter(this::mayJudge)
+			.filter(this::mayRecover)
 			.filter((expired) -> !expired.workerAlive() || now - seen.getOrDefault(expired.lease(), now) > patience)
 			.map(ExpiredLease::lease)
 			.toList();
@@ -78,8 +83,9 @@ public final class LeaseRecoverer {
 		return freed;
 	}
 
-	// After an outage, a worker's lease looks expired until it has renewed it.
-	private boolean mayJudge(ExpiredLease expired) {
+	// After an outage, a worker's lease looks expired until the worker has renewed it. A
+	// node that can miss outages therefore recovers only the jobs of unknown nodes.
+	private boolean mayRecover(ExpiredLease expired) {
 		return this.mode.noticesOutages() || !expired.workerKnown();
 	}
 

@@ -18,9 +18,9 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.transaction.TransactionException;
 
 /**
- * Does the work of the heartbeat for a manual node, which other nodes do not know of: it
- * renews the leases of long handlers, and lets polls recover expired ones. Its thread
- * ends when no job runs.
+ * Replaces the heartbeat on a manual node, which is unknown to other nodes. It renews the
+ * leases of long-running handlers, and lets polls recover expired leases. Its thread ends
+ * when no job runs.
  */
 public final class ManualLeases extends Loop {
 
@@ -55,13 +55,15 @@ public final class ManualLeases extends Loop {
 	}
 
 	/**
-	 * Poll, claim and run a job while its lease is kept.
+	 * Make a manual run, which polls, claims and runs a job, and renew the job's lease
+	 * meanwhile.
 	 */
 	public <T> T during(Supplier<T> run) {
 		boolean othersRun = beginRun();
 		try {
 			if (othersRun) {
-				// a test may have moved the clock, and the poll must not take their jobs
+				// A test may have moved the clock, and this run's poll must not recover
+				// the jobs of the other runs.
 				renew(Duration.ZERO);
 			}
 			this.heartbeat.assumeBeat();
@@ -77,8 +79,8 @@ public final class ManualLeases extends Loop {
 	}
 
 	/**
-	 * Store that a job which has been through a crash begins, so that a further one
-	 * counts.
+	 * Store that a job which has been through a crash begins, so that a further crash
+	 * counts against it.
 	 */
 	public void begin(Attempt attempt) {
 		if (attempt.job().crashes() > 0) {
@@ -88,7 +90,7 @@ public final class ManualLeases extends Loop {
 
 	/**
 	 * Recover the jobs that a crash test has just killed on this thread, as another node
-	 * would once their leases are over.
+	 * would once their leases have expired.
 	 * @return whether any of them runs again
 	 */
 	public boolean recoverCrashed() {

@@ -1,5 +1,5 @@
 /**
- * Keeping the leases of running attempts, and taking back those of nodes that have died.
+ * Renews the leases of running attempts, and recovers the jobs of nodes that have died.
  */
 @NullMarked
 package dev.workhorse.internal.worker.lease;

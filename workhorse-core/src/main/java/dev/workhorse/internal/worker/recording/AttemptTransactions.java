@@ -20,8 +20,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 
 /**
- * Marks the transactions of attempts, and ends those that a frozen node or a blocked
- * handler keeps open. Their locks would hold up the next attempt.
+ * Tags the transactions of attempts with an advisory lock, and uses the tag to end those
+ * that a frozen node or a blocked handler keeps open. Their locks would block the next
+ * attempt.
  */
 public final class AttemptTransactions {
 
@@ -47,7 +48,7 @@ public final class AttemptTransactions {
 	}
 
 	/**
-	 * Mark the current transaction as the one that will record the attempt's result.
+	 * Tag the current transaction as the one that will record the attempt's result.
 	 * @throws LeaseLostException if the attempt has lost its lease
 	 */
 	public void begin(Lease lease) {
@@ -58,7 +59,7 @@ public final class AttemptTransactions {
 	}
 
 	/**
-	 * Mark the transaction of a batch. Its leases are checked before it commits.
+	 * Tag the transaction of a batch. Its leases are checked before it commits.
 	 */
 	public void beginBatch(List<Lease> leases) {
 		this.jdbc.extract(BEGIN_BATCH_TRANSACTION, Lease.values(leases), ResultSet::next);
@@ -68,17 +69,17 @@ public final class AttemptTransactions {
 	 * End the database sessions in which these attempts have an open transaction.
 	 */
 	public void end(Collection<Lease> leases) {
-		String cure = (leases.isEmpty()) ? null : tryToEnd(leases);
-		if (cure != null) {
+		String advice = (leases.isEmpty()) ? null : tryToEnd(leases);
+		if (advice != null) {
 			this.warnings.report(SetupWarning.UNENDED_TRANSACTIONS,
 					"Could not end the open transactions of attempts "
 							+ "that timed out or lost their lease, so their locks may block the next attempts; {}",
-					cure);
+					advice);
 		}
 	}
 
 	/**
-	 * End the sessions, as far as the database user may.
+	 * End the sessions, as far as the database user has the right to.
 	 * @return how to grant a missing right, {@code null} if none is missing
 	 */
 	private @Nullable String tryToEnd(Collection<Lease> leases) {

@@ -10,9 +10,9 @@ import java.util.Map;
 import dev.workhorse.internal.loop.NodeClock;
 
 /**
- * Bounds the lines of one log level, for each topic and in total, and counts those that
- * it refuses. A new topic's first line does not need room in the total, so an outage
- * cannot hide another bug.
+ * Limits the lines of one log level, for each topic and in total, and counts the lines
+ * that it suppresses. The first line of a new topic may exceed the usual total, so an
+ * outage cannot hide another bug.
  */
 final class LogBudget {
 
@@ -24,7 +24,7 @@ final class LogBudget {
 
 	static final int MAX_TOPICS = 1_000;
 
-	/** A topic that has had no line for so long is new again. */
+	/** A topic counts as new again after this time without a line. */
 	private static final Duration MEMORY = Duration.ofHours(1);
 
 	private final int linesPerTopic;
@@ -54,9 +54,9 @@ final class LogBudget {
 	}
 
 	/**
-	 * Ask for a line.
-	 * @param topic what happened, as a summary says it
-	 * @param variant tells cases of the topic apart that each deserve their lines
+	 * Whether a line may be logged now.
+	 * @param topic what happened, in the words of the summary
+	 * @param variant distinguishes cases of one topic, each of which has its own limit
 	 */
 	synchronized boolean admit(String topic, String variant) {
 		long now = NodeClock.nanos();
@@ -79,8 +79,8 @@ final class LogBudget {
 
 	/**
 	 * Begin a new window if the current one is over.
-	 * @param early whether to do so in any case
-	 * @return the summaries of what it has refused, the most frequent first
+	 * @param early whether to begin a new window even if the current one is not over
+	 * @return summaries of the suppressed lines, the most frequent first
 	 */
 	synchronized List<String> endWindow(boolean early) {
 		long now = NodeClock.nanos();

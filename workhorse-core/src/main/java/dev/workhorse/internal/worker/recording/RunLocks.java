@@ -11,16 +11,19 @@ import dev.workhorse.internal.sql.SqlStatement;
 
 /**
  * Locks the runs of attempts in their handler's transaction, all or none. It pauses
- * between tries instead of waiting in the database: whoever has a run may be waiting for
- * a row of the handler, and PostgreSQL would end that deadlock by failing either side.
+ * between tries instead of waiting in the database. The session that has locked a run may
+ * be waiting for a row that the handler has locked, and PostgreSQL would end that
+ * deadlock by failing either side.
  */
 final class RunLocks {
 
 	private static final SqlStatement TRY_LOCK_RUNS = SqlStatement.load(RunLocks.class, "try-lock-runs.sql");
 
 	/**
-	 * With Citus, the handler's rows and their waiters can be on any data node, even if
-	 * the job tables are local. Reading a revoked view would abort the transaction.
+	 * Asks whether this session can see who waits for its locks. With Citus it cannot,
+	 * because the handler's rows and the waiting sessions can be on any data node, even
+	 * if the job tables are local. The privileges are checked first, because reading a
+	 * revoked view would abort the transaction.
 	 */
 	private static final String SEES_WAITERS = """
 			select not exists (select from pg_catalog.pg_extension where extname = 'citus')
@@ -33,7 +36,10 @@ final class RunLocks {
 			select exists (select from pg_locks where not granted and pg_backend_pid() = any (pg_blocking_pids(pid)))
 			""";
 
-	/** How long to try before giving way to a session that may wait for the handler. */
+	/**
+	 * How long to try before rolling back for a session that may be waiting for the
+	 * handler's locks.
+	 */
 	private static final Duration PATIENCE = Duration.ofSeconds(1);
 
 	private static final long MAX_PAUSE_MILLIS = 100;
@@ -47,7 +53,7 @@ final class RunLocks {
 	/**
 	 * Lock the runs until the transaction ends.
 	 * @throws AttemptsRollback if an attempt has lost its lease, or the transaction must
-	 * give way
+	 * roll back because it may block another session
 	 */
 	void lock(List<Lease> leases) throws InterruptedException {
 		Deadline patience = Deadline.after(PATIENCE);
@@ -57,7 +63,8 @@ final class RunLocks {
 			if (missed.isEmpty()) {
 				return;
 			}
-			// first, or a caller that waits for a run of this try would count as blocked
+			// Release this try's locks before the check below. Otherwise a caller that
+			// waits for one of them would count as blocked.
 			this.jdbc.template().execute("rollback to savepoint workhorse_runs");
 			List<Lease> lost = missed.stream().filter(Missed::lost).map(Missed::lease).toList();
 			if (!lost.isEmpty() || (patience.hasPassed() && mayBlockOthers())) {
@@ -73,13 +80,15 @@ final class RunLocks {
 	}
 
 	/**
-	 * Giving way repeats the handler, so it keeps trying if it knows that nobody waits.
+	 * Whether another session may be waiting for this transaction's locks. Rolling back
+	 * would run the handler again, so {@link #lock} keeps trying while it knows that no
+	 * session waits.
 	 */
 	private boolean mayBlockOthers() {
 		return !ask(SEES_WAITERS) || ask(BLOCKS_OTHERS);
 	}
 
-	// Not from an SQL file, since Citus would run that in another session.
+	// These queries are not SQL files, because on Citus a file runs in another session.
 	private boolean ask(String question) {
 		return Boolean.TRUE.equals(this.jdbc.template().queryForObject(question, Boolean.class));
 	}

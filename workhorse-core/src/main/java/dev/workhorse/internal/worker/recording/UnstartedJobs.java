@@ -14,8 +14,9 @@ import dev.workhorse.internal.worker.attempt.Ending;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Releases claimed jobs whose handlers have not begun. They are waiting jobs again, so a
- * cancellation or a purge that came meanwhile takes its usual effect.
+ * Releases claimed jobs whose handlers have not begun. The jobs are then no longer
+ * running, so a cancellation or a purge that was requested meanwhile is carried out at
+ * once.
  */
 final class UnstartedJobs {
 
@@ -29,8 +30,8 @@ final class UnstartedJobs {
 
 	/**
 	 * Release jobs within the current transaction.
-	 * @return how the attempts ended; the rows of the others are locked, or their leases
-	 * lost
+	 * @return the endings of the released jobs. A job without an entry was skipped,
+	 * because its row is locked or its lease is lost.
 	 */
 	Map<Lease, Ending> release(List<Lease> leases) {
 		Map<Lease, Ending> endings = new HashMap<>();

@@ -1,5 +1,5 @@
 /**
- * Holds the attempts of a node until their results are stored, and stores them.
+ * Tracks the attempts that a node owns, and stores their results.
  */
 @NullMarked
 package dev.workhorse.internal.worker.recording;

@@ -19,7 +19,7 @@ class AttemptNotesTests {
 
 	@ParameterizedTest
 	@CsvSource({ "101, 1, 100", "9, 1000, 8", "8, 5000, 7" })
-	void oldestLinesMakeRoom(int lines, int length, int kept) {
+	void oldestLinesAreDroppedFirst(int lines, int length, int kept) {
 		AttemptNotes notes = new AttemptNotes();
 		Collections.nCopies(lines, "a".repeat(length)).forEach(notes::log);
 		ObjectNode error = JsonNodeFactory.instance.objectNode();

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class BatchBudgetTests {
 
-	/** Has room for at least 100 bytes. */
+	/** A budget for at least 100 bytes. */
 	private final BatchBudget budget = new BatchBudget(HeapShare.CALL / 100);
 
 	private final int bytes = this.budget.bytes();

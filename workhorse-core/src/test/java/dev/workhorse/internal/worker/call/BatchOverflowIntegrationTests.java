@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
  */
 class BatchOverflowIntegrationTests extends AbstractPartsTests {
 
-	/** Has room for one byte of payloads and one of results. */
+	/** A budget for one byte of payloads and one of results. */
 	private static final int SLOTS = HeapShare.CALL;
 
 	@Test

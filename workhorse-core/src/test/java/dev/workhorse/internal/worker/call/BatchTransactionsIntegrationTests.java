@@ -207,7 +207,7 @@ class BatchTransactionsIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void waitInATransactionThatIsMarkedForRollbackFailsTheJobPermanently() {
+	void waitInARollbackOnlyTransactionFailsTheJobPermanently() {
 		handle(work((payload, job) -> {
 			this.database.transaction().executeWithoutResult((status) -> job.sleep("nap", MINUTE));
 			return payload;

@@ -36,7 +36,7 @@ class CallReportsIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void commitOfATransactionalHandlerEndsTheRowOfFailures() {
+	void commitOfATransactionalHandlerResetsTheConsecutiveFailures() {
 		handle(work((payload, job) -> payload).inTransaction());
 		countFailure();
 		this.runner.run(attempt());
@@ -125,7 +125,7 @@ class CallReportsIntegrationTests extends AbstractPartsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "checkpoint, false", "checkpoint, true", "effect, false", "effect, true" })
-	void waitAfterAStoredStepEndsTheRowOfFailuresAndClosesTheBreaker(String step, boolean transactional) {
+	void waitAfterAStoredStepResetsTheConsecutiveFailuresAndClosesTheBreaker(String step, boolean transactional) {
 		HandlerDefinition workflow = work((payload, job) -> {
 			int sent = (step.equals("effect")) ? job.effect("send", Integer.class, () -> 1)
 					: job.checkpoint("send", Integer.class, () -> 1);
@@ -212,7 +212,7 @@ class CallReportsIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void commitOfATransactionalBatchEndsTheRowOfFailures() {
+	void commitOfATransactionalBatchResetsTheConsecutiveFailures() {
 		handle(batchOf(5, (items) -> {
 		}).inTransaction());
 		countFailure();

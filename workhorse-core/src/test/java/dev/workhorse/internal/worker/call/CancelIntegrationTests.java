@@ -96,7 +96,7 @@ class CancelIntegrationTests {
 	}
 
 	@Test
-	void requestOfARolledBackTransactionIsNone() throws Exception {
+	void cancellationInARolledBackTransactionHasNoEffect() throws Exception {
 		CountDownLatch goOn = new CountDownLatch(1);
 		UUID job = run("rolled-back", (payload, context) -> {
 			goOn.await();

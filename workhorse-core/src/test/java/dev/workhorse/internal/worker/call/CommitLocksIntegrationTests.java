@@ -40,7 +40,7 @@ class CommitLocksIntegrationTests {
 	private final CountDownLatch callerHasRun = new CountDownLatch(1);
 
 	@Test
-	void batchHoldsNoRunWhileACallerHasOneOfThem() {
+	void batchLocksNoRunWhileACallerHasLockedOneOfThem() {
 		List<UUID> jobs = List.of(invoke("batch", "a"), invoke("batch", "b"));
 		CompletableFuture<Void> batchAsksWhoWaits = new CompletableFuture<>();
 		CompletableFuture<Void> callerHasBoth = new CompletableFuture<>();
@@ -68,7 +68,7 @@ class CommitLocksIntegrationTests {
 	}
 
 	@Test
-	void handlerGivesWayToACallerThatHasItsRunAndWaitsForItsRow() {
+	void handlerRollsBackForACallerThatLockedItsRunAndWaitsForItsRow() {
 		database.jdbc().execute("create table account as select 0 as balance");
 		UUID job = invoke("single", "c");
 		start(HandlerDefinition.of("single", String.class, (payload, context) -> {

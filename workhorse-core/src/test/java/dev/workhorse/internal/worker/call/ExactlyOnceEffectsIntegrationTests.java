@@ -99,7 +99,9 @@ class ExactlyOnceEffectsIntegrationTests {
 		return new InvokeRequest("effect", number, InvokeOptions.dedupeKey("effect-" + number));
 	}
 
-	/** Reinvokes what runs at the moment, until enough is superseded or all is done. */
+	/**
+	 * Invokes the running executions again, until enough are superseded or all are done.
+	 */
 	private static int supersede(Conductor conductor) {
 		int superseded = 0;
 		while (superseded < MOST_SUPERSEDED && database.count("job_run") > 0) {
@@ -118,8 +120,8 @@ class ExactlyOnceEffectsIntegrationTests {
 	}
 
 	/**
-	 * One that has attempts in hand, whose node bears the id of its process as name; -1
-	 * for none.
+	 * Find a worker process that is running attempts, or return -1. Each node is named
+	 * after its process id.
 	 */
 	private int nodeAtWork(Random random) {
 		int first = random.nextInt(this.children.size());

@@ -44,7 +44,7 @@ class ExecutionLimitsIntegrationTests {
 	void handlerThatTakesTooLongIsInterruptedAndItsAttemptFailsOnce() {
 		try (Logs logs = new Logs()) {
 			UUID job = runTooLong();
-			// what the interrupt makes of the handler is no second failure
+			// the exception that the interrupt causes is not a second failure
 			assertThat(logs.containing("Failed, next attempt in")).hasSize(1);
 			Polling.await("returned")
 				.until(() -> logs.containing("result discarded: attempt 1 of job " + job).size() == 1);
@@ -52,7 +52,7 @@ class ExecutionLimitsIntegrationTests {
 	}
 
 	@Test
-	void timeoutOfTheHandlerHoldsForJobsWithoutOne() {
+	void timeoutOfTheHandlerAppliesToJobsWithoutOne() {
 		this.nodes.start((node) -> node.handler(HandlerDefinition.of("limited", String.class, (payload, context) -> {
 			this.goOn.acquire();
 			return "in time";

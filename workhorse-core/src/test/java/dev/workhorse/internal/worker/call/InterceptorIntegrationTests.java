@@ -171,7 +171,7 @@ class InterceptorIntegrationTests {
 	}
 
 	@Test
-	void whatAnInterceptorThrowsFailsTheAttempt() {
+	void exceptionOfAnInterceptorFailsTheAttempt() {
 		Workhorse node = this.nodes.start((builder) -> builder.interceptor(new WorkhorseInterceptor() {
 
 			@Override

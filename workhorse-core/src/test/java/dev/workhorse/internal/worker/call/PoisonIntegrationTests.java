@@ -169,7 +169,7 @@ class PoisonIntegrationTests {
 	}
 
 	@Test
-	void unstorableEndDoesNotHoldBackTheOthersOfItsBatch() {
+	void unstorableResultDoesNotBlockTheOthersOfItsBatch() {
 		List<String> ends = new CopyOnWriteArrayList<>();
 		WorkhorseListener listener = new WorkhorseListener() {
 

@@ -245,7 +245,7 @@ class TransactionalHandlerIntegrationTests {
 	}
 
 	@Test
-	void whatFailsAfterTheCommitChangesNothing() {
+	void failureAfterTheCommitChangesNothing() {
 		Ends ends = new Ends();
 		this.nodes.start((node) -> node.listener(ends).handler(transactional("after", (payload, context) -> {
 			effect(context, "attempt " + context.attempt());
@@ -348,7 +348,7 @@ class TransactionalHandlerIntegrationTests {
 	}
 
 	@Test
-	void whatIsGivenBackAtTheStopLeavesNoEffects() {
+	void jobThatIsReleasedAtTheStopLeavesNoEffects() {
 		CountDownLatch begun = new CountDownLatch(1);
 		CountDownLatch ended = new CountDownLatch(1);
 		Workhorse node = this.nodes.start((builder) -> builder.handler(transactional("stopped", (payload, context) -> {
@@ -430,7 +430,7 @@ class TransactionalHandlerIntegrationTests {
 		Semaphore end = new Semaphore(0);
 		Workhorse worker = this.nodes.start((node) -> node.handler(transactional("told", (payload, context) -> {
 			context.progress("first");
-			// what comes soon after that is left to the end
+			// progress that follows soon after is stored with the result
 			end.acquire();
 			context.progress("told");
 			jdbc.update("insert into checked values ('progress')");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the {@link CrashQuarantine} of a node learn which jobs are awaited.
+ * Tests that the {@link CrashQuarantine} of a node learns which jobs are awaited.
  */
 class AwaitedAfterCrashesIntegrationTests {
 
@@ -30,7 +30,7 @@ class AwaitedAfterCrashesIntegrationTests {
 	private final Nodes nodes = new Nodes(database);
 
 	@Test
-	void jobThatWaitsForItsTurnRunsOnceItIsAwaited() {
+	void quarantinedJobRunsOnceItIsAwaited() {
 		Set<UUID> jobs = Set.of(database.queue().enqueue("work", 1), database.queue().enqueue("work", 2));
 		database.jdbc().update("update workhorse.job_run set crashes = 2");
 		CompletableFuture<UUID> hasTheTurn = new CompletableFuture<>();

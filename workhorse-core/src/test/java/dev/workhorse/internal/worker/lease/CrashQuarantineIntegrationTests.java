@@ -18,7 +18,7 @@ class CrashQuarantineIntegrationTests extends AbstractPartsTests {
 	private CrashQuarantine quarantine;
 
 	@BeforeEach
-	void createTurns() {
+	void createQuarantine() {
 		this.quarantine = new CrashQuarantine();
 	}
 
@@ -34,7 +34,7 @@ class CrashQuarantineIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void lastChanceHoldsBackOnlyRecoveredJobsThatWillRun() {
+	void lastChanceBlocksOnlyRecoveredJobsThatWillRun() {
 		assertThat(hold(1, "crashes = 2")).allMatch(this::admit);
 		assertThat(hold(1, "crashes = 1")).noneMatch(this::admit);
 		assertThat(hold(1, "crashes = 0")).allMatch(this::admit);
@@ -53,7 +53,7 @@ class CrashQuarantineIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void longJobHoldsNobodyBack() {
+	void longJobBlocksNoOtherJob() {
 		assertThat(hold(1, "crashes = 2")).allMatch(this::admit);
 		NodeClock.advance(CrashQuarantine.MAX_DURATION);
 		assertThat(hold(1, "crashes = 2")).allMatch(this::admit);

@@ -196,7 +196,7 @@ class HeartbeatIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void nodeTellsOnlyOfBatchHandlersThatLinger() {
+	void nodeReportsOnlyBatchHandlersWithABatchLinger() {
 		handle(batchOf(5, (items) -> {
 		}));
 		handle(HandlerDefinition.ofBatch("mail", Integer.class, 5, (items) -> {
@@ -207,7 +207,7 @@ class HeartbeatIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void recoveryFirstEndsTheTransactionThatHoldsTheRun() throws SQLException {
+	void recoveryFirstEndsTheTransactionThatLockedTheRun() throws SQLException {
 		node(NODE, at(-1));
 		Lease lease = running("lease_until = ?", at(-1));
 		try (Connection frozen = this.database.database().newConnection()) {

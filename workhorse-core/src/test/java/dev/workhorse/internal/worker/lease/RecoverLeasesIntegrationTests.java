@@ -59,7 +59,7 @@ class RecoverLeasesIntegrationTests extends AbstractStatementTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0, -11, 2, 0", "0, -10, 1, 0", "1, -11, 1, 1", "1, -10, 0, 1" })
-	void deadNodeCountsACrashSinceTheLastStepAndALiveOneLingers(int aliveUntil, int stepAt, int crashes,
+	void deadNodeCountsACrashSinceTheLastStepAndALiveOneHasALingeringHandler(int aliveUntil, int stepAt, int crashes,
 			int lingering) {
 		node(NODE, at(aliveUntil));
 		node(newId(), at(30));

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * How lingering handlers are stored, and which jobs they hold back.
+ * How lingering handlers are stored, and which jobs they block.
  */
 class LingeringRowsIntegrationTests extends AbstractStatementTests {
 
@@ -30,7 +30,7 @@ class LingeringRowsIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void onlyARunningJobCanLinger() {
+	void onlyARunningJobCanHaveALingeringHandler() {
 		assertThat(select("select from workhorse.as_lingering(?, 'stopped', ?)", putBack().jobId(), NOW).count())
 			.isZero();
 	}
@@ -55,7 +55,7 @@ class LingeringRowsIntegrationTests extends AbstractStatementTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void handlerHoldsBackTheJobOfItsKeyOnlyIfThatIsExclusive(boolean exclusive) {
+	void handlerBlocksTheJobOfItsKeyOnlyIfThatIsExclusive(boolean exclusive) {
 		node(NODE, at(30));
 		lingering(KEY);
 		UUID job = job();
@@ -66,7 +66,7 @@ class LingeringRowsIntegrationTests extends AbstractStatementTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void handlerHoldsBackTheJobsOfItsScheduleUnlessTheyMayOverlap(boolean overlap) {
+	void handlerBlocksTheJobsOfItsScheduleUnlessTheyMayOverlap(boolean overlap) {
 		node(NODE, at(30));
 		UUID own = lingering("schedule = 's'").jobId();
 		UUID last = job();
@@ -77,7 +77,7 @@ class LingeringRowsIntegrationTests extends AbstractStatementTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "s", "other" })
-	void handlerOfAScheduleThatIsRemovedOrHasNoLastJobHoldsBackOnlyItsOwnJob(String stored) {
+	void handlerOfAScheduleThatIsRemovedOrHasNoLastJobBlocksOnlyItsOwnJob(String stored) {
 		node(NODE, at(30));
 		schedule(stored);
 		UUID own = lingering("schedule = 's'").jobId();
@@ -85,7 +85,7 @@ class LingeringRowsIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void handlerOfANodeThatHasStoppedHoldsBackNothing() {
+	void handlerOfANodeThatHasStoppedBlocksNothing() {
 		lingering("schedule = 's', concurrency_key = 'a'");
 		assertThat(heldBack()).isEmpty();
 		assertThat(select("select unnest(workhorse.lingering_keys('q'))").column()).isEmpty();

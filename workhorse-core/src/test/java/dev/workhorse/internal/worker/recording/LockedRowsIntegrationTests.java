@@ -28,7 +28,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for transactions of the application that hold rows of running jobs for long.
+ * Tests for transactions of the application that lock the rows of running jobs for a long
+ * time.
  */
 @Tag(Kind.EXHAUSTIVE)
 class LockedRowsIntegrationTests {

@@ -56,7 +56,7 @@ class LogBudgetTests {
 	}
 
 	@Test
-	void topicThatFoundNoRoomGetsItsLineInTheNextWindow() {
+	void suppressedTopicGetsItsLineInTheNextWindow() {
 		IntStream.range(0, LogBudget.MAX_TOPICS).forEach((i) -> this.budget.admit("type " + i, ""));
 		assertThat(this.budget.endWindow(false)).isEmpty();
 		assertThat(this.budget.admit("late", "")).isFalse();

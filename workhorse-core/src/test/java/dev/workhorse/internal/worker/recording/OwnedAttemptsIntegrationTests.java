@@ -75,9 +75,9 @@ class OwnedAttemptsIntegrationTests extends AbstractPartsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "a, true, freed a", ", true, ready q", ", false, " })
-	void endOfALimitedJobWakesItsQueueIfItHeldOthersBack(String key, boolean holdsBack, String news) {
+	void endOfALimitedJobWakesItsQueueIfItBlockedOthers(String key, boolean blocksOthers, String news) {
 		job();
-		ClaimedJob job = claimAll().get(0).limitedBy(new ClaimedJob.Limited(key, holdsBack, NOW));
+		ClaimedJob job = claimAll().get(0).limitedBy(new ClaimedJob.Limited(key, blocksOthers, NOW));
 		record(this.runner.accept("q", List.of(job)).get(0), "succeeded");
 		assertThat(this.told).isEqualTo((news != null) ? List.of(news) : List.of());
 	}
@@ -169,7 +169,7 @@ class OwnedAttemptsIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void requestsReachAnAttemptThatIsHeld() {
+	void requestsReachAnOwnedAttempt() {
 		Attempt superseded = attempt();
 		Attempt erased = attempt();
 		superseded.stage().begin();

@@ -28,8 +28,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 
 /**
- * Which statements {@link PostgresAttempts} chooses for a result, and what they tell its
- * attempt.
+ * Which statements {@link PostgresAttempts} chooses for a result, and what their answers
+ * cause.
  */
 class RecordingIntegrationTests extends AbstractPartsTests {
 

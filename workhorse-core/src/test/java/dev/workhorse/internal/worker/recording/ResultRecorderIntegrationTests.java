@@ -116,7 +116,7 @@ class ResultRecorderIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void handlerThatReturnedBeforeItsStopWasRecordedDoesNotLinger() {
+	void handlerThatReturnedBeforeItsStopWasRecordedIsNoLingeringHandler() {
 		Attempt attempt = attempt();
 		attempt.stage().begin();
 		attempt.abandon();
@@ -183,7 +183,7 @@ class ResultRecorderIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void recordedResultsNoLongerHoldBackClaims() {
+	void recordedResultsNoLongerBlockClaims() {
 		this.runner.run(attempt());
 		this.recorder.runOnce();
 		AttemptResult result = AttemptResult.released(attempt());

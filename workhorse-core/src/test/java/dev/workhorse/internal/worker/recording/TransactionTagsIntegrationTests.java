@@ -19,14 +19,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * How the transactions of attempts are marked, and what their steps lock.
+ * How the transactions of attempts are tagged with advisory locks, and what their steps
+ * lock.
  */
 class TransactionTagsIntegrationTests extends AbstractStatementTests {
 
 	private static final String FREE_RUNS = "select job_id from workhorse.job_run for update skip locked";
 
 	@Test
-	void transactionIsMarkedOnlyUnderTheLease() {
+	void transactionIsTaggedOnlyUnderTheLease() {
 		node(NODE, at(30));
 		assertThat(beginAndCountMarks(running())).containsExactly(true, 1);
 		assertThat(beginAndCountMarks(takenOver())).containsExactly(false, 0);
@@ -34,13 +35,13 @@ class TransactionTagsIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void attemptOnTheThreadOfATestGetsNoMark() {
+	void attemptOnTheThreadOfATestGetsNoTag() {
 		node(newId(), at(30));
 		assertThat(beginAndCountMarks(running())).containsExactly(true, 0);
 	}
 
 	@Test
-	void batchMarksOnlyItsFirstEightItemsAndItsStepsLockNothing() {
+	void batchTagsOnlyItsFirstEightItemsAndItsStepsLockNothing() {
 		node(NODE, at(30));
 		Lease[] items = Stream.generate(this::running).limit(10).toArray(Lease[]::new);
 		Rows free = seenDuring(() -> {
@@ -103,7 +104,7 @@ class TransactionTagsIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void sessionWhoseTransactionEndsBeforeItsTurnIsSpared() throws SQLException {
+	void sessionWhoseTransactionEndsBeforeItIsReachedIsSpared() throws SQLException {
 		this.database.jdbc().execute("""
 				create schema slow;
 				create function slow.pg_terminate_backend(integer) returns void
@@ -131,7 +132,7 @@ class TransactionTagsIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void lockOfTheApplicationWithTwoKeysIsNoMark() {
+	void lockOfTheApplicationWithTwoKeysIsNoTag() {
 		Call end = statement("worker/recording/end-transactions").with(new Lease(NODE, FENCE));
 		assertThat(whileLocked("""
 				select pg_advisory_xact_lock(cast(mark >> 32 as integer), cast(mark << 32 >> 32 as integer))
@@ -139,7 +140,7 @@ class TransactionTagsIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void markInAnotherDatabaseIsLeftAlone() {
+	void tagInAnotherDatabaseIsLeftAlone() {
 		try (CoreDatabase copy = CoreDatabase.create()) {
 			copy.transaction().executeWithoutResult((status) -> {
 				copy.jdbc()
