@@ -9,7 +9,6 @@ import java.util.Set;
 
 import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.loop.NodeClock;
-import dev.workhorse.internal.mode.RunMode;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.worker.lease.PostgresLeases.ExpiredLease;
 import org.slf4j.Logger;
@@ -28,19 +27,16 @@ public final class LeaseRecoverer {
 
 	private final Listeners listeners;
 
-	private final RunMode mode;
-
 	/**
 	 * The expired leases that the last search found, with the time when each was first
 	 * found.
 	 */
 	private Map<Lease, Long> suspects = Map.of();
 
-	public LeaseRecoverer(PostgresLeases leases, Heartbeat heartbeat, Listeners listeners, RunMode mode) {
+	public LeaseRecoverer(PostgresLeases leases, Heartbeat heartbeat, Listeners listeners) {
 		this.leases = leases;
 		this.heartbeat = heartbeat;
 		this.listeners = listeners;
-		this.mode = mode;
 	}
 
 	public Duration lease() {
@@ -77,7 +73,7 @@ public final class LeaseRecoverer {
 			logger.info("Recovered jobs with expired leases: {}", queues.size());
 		}
 		Set<String> freed = new HashSet<>(queues);
-		if (anyExpired && this.heartbeat.isSteady() && this.mode.noticesOutages()) {
+		if (anyExpired && this.heartbeat.isSteady() && this.heartbeat.noticesOutages()) {
 			freed.addAll(this.leases.removeDeadHandlers());
 		}
 		return freed;
@@ -86,7 +82,7 @@ public final class LeaseRecoverer {
 	// After an outage, a worker's lease looks expired until the worker has renewed it. A
 	// node that can miss outages therefore recovers only the jobs of unknown nodes.
 	private boolean mayRecover(ExpiredLease expired) {
-		return this.mode.noticesOutages() || !expired.workerKnown();
+		return this.heartbeat.noticesOutages() || !expired.workerKnown();
 	}
 
 }

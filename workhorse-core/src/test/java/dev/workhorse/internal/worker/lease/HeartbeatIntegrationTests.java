@@ -13,7 +13,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.loop.NodeClock;
-import dev.workhorse.internal.mode.RunMode;
 import dev.workhorse.internal.worker.AbstractPartsTests;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.claim.QueueSettings;
@@ -43,7 +42,7 @@ class HeartbeatIntegrationTests extends AbstractPartsTests {
 				new PostgresLeases.Node(NODE, "node", Map.of("q", QueueSettings.DEFAULTS.toJson()), 1, this.handlers),
 				LEASE, leases, this.owned, this.attempts);
 		this.heartbeat.assumeSteady();
-		this.recoverer = new LeaseRecoverer(leases, this.heartbeat, this.listeners, RunMode.worker());
+		this.recoverer = new LeaseRecoverer(leases, this.heartbeat, this.listeners);
 	}
 
 	@Test
@@ -151,9 +150,8 @@ class HeartbeatIntegrationTests extends AbstractPartsTests {
 	@Test
 	void manualNodeLeavesLingeringHandlersToTheWorkers() {
 		lingering("queue = 'other', worker = ?", newId());
-		LeaseRecoverer manual = new LeaseRecoverer(new PostgresLeases(this.jdbc, LEASE), this.heartbeat, this.listeners,
-				RunMode.manual());
-		assertThat(manual.recover(true)).isEmpty();
+		this.heartbeat.assumeBeat();
+		assertThat(this.recoverer.recover(true)).isEmpty();
 	}
 
 	@Test

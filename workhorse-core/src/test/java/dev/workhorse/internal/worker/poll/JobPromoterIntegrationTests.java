@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import dev.workhorse.internal.json.LimitsJson;
 import dev.workhorse.internal.link.LinkChecker;
 import dev.workhorse.internal.loop.NodeClock;
-import dev.workhorse.internal.mode.RunMode;
 import dev.workhorse.internal.recurring.RecurringDispatcher;
 import dev.workhorse.internal.wakeup.Idleness;
 import dev.workhorse.internal.worker.dispatch.AbstractDispatcherTests;
@@ -53,7 +52,7 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 		Heartbeat heartbeat = new Heartbeat(null, LEASE, leases, this.owned, this.attempts);
 		heartbeat.assumeSteady();
 		this.promoter = new JobPromoter(this.jdbc, Duration.ofHours(1), this.handlers.keySet(), this.dispatchers,
-				new LeaseRecoverer(leases, heartbeat, this.listeners, RunMode.worker()),
+				new LeaseRecoverer(leases, heartbeat, this.listeners),
 				new LinkChecker(this.jdbc, this.wakeUps::ready, this.listeners), this.snapshot);
 	}
 
