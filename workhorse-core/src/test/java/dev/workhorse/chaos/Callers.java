@@ -79,8 +79,8 @@ final class Callers {
 
 	private void call(Caller caller) {
 		while (this.running) {
-			int turn = this.calls.getAndIncrement() / CALLS_IN_A_ROW;
-			this.traffic.get(turn % this.traffic.size()).call(caller);
+			int round = this.calls.getAndIncrement() / CALLS_IN_A_ROW;
+			this.traffic.get(round % this.traffic.size()).call(caller);
 			LockSupport.parkNanos(this.pause.toNanos());
 		}
 	}

@@ -24,7 +24,7 @@ final class Order {
 		if (world.paused.contains(queue)) {
 			return;
 		}
-		boolean turns = world.queues.get(queue).takesTurns();
+		boolean roundRobin = world.queues.get(queue).isRoundRobin();
 		for (Job left : world
 			.jobs((job) -> job.state == Job.State.PENDING && job.promoted && job.options.queue().equals(queue))) {
 			if (left.isHeld() || mayWaitForGroup(world, left) || world.limits.mayHoldBack(left)) {
@@ -36,7 +36,7 @@ final class Order {
 				int lead = left.options.priority() - claim.options.priority();
 				Violation.require(lead <= 0 || world.queues.get(queue).ordered(), "Higher priorities go first", claim,
 						left);
-				Violation.require(turns || lead < 0 || !goesFirst(left, claim.job),
+				Violation.require(roundRobin || lead < 0 || !goesFirst(left, claim.job),
 						"Jobs of one priority keep their places", claim, left);
 			}
 		}

@@ -34,7 +34,7 @@ record QueueKind(boolean ordered, int total, int perKey, int rate, int ratePerKe
 		return this.rate > 0 || this.ratePerKey > 0;
 	}
 
-	boolean takesTurns() {
+	boolean isRoundRobin() {
 		return this.perKey > 0 || this.ratePerKey > 0;
 	}
 

@@ -50,7 +50,7 @@ final class Schedules {
 		return job.schedule != null && this.definition == null;
 	}
 
-	/** A recovered occurrence gives way to a later one with other content. */
+	/** A recovered occurrence is superseded by a later one with other content. */
 	void checkOutdated(World world) {
 		for (Job old : world.jobs((job) -> job.isRecoveredOccurrence() && job.state == Job.State.PENDING)) {
 			// a redrive is not visible before its transaction commits
@@ -112,7 +112,7 @@ final class Schedules {
 		if (this.timing == Timing.FIXED_DELAY && !this.runRequested) {
 			this.delays.check(world, this.last, !made.isEmpty());
 			if (made.isEmpty()) {
-				letRecoveredGiveWay(world);
+				supersedeRecovered(world);
 				return;
 			}
 		}
@@ -122,7 +122,7 @@ final class Schedules {
 		}
 	}
 
-	private static void letRecoveredGiveWay(World world) {
+	private static void supersedeRecovered(World world) {
 		for (Job job : world.jobs((job) -> job.schedule != null && job.isLive())) {
 			if (job.recovered && job.state == Job.State.PENDING && !job.suspended) {
 				job.holdsGroup = false;
@@ -133,7 +133,7 @@ final class Schedules {
 
 	private void onDue(World world, String name, List<Store.Row> made) {
 		List<Job> live = world.jobs((job) -> job.schedule != null && job.isLive());
-		letRecoveredGiveWay(world);
+		supersedeRecovered(world);
 		if (made.isEmpty()) {
 			List<Claim> claims = world.claims((claim) -> claim.job.schedule != null);
 			Violation.require(!claims.isEmpty() || live.stream().anyMatch((job) -> job.suspended || job.recovered),

@@ -135,7 +135,7 @@ final class Store implements AutoCloseable {
 		}
 	}
 
-	/** Do what a dispatcher does when a job gets its turn after a crash. */
+	/** Do what a dispatcher does when a job leaves the crash quarantine. */
 	void markRecoveredAsBegun(UUID job) {
 		this.jdbc.update("update workhorse.job_run set ahead = false where job_id = ? and crashes > 0", job);
 	}

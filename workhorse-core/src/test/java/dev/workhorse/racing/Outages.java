@@ -48,7 +48,7 @@ final class Outages implements Feature {
 
 	private static final Duration OUTAGE = Duration.ofMillis(800);
 
-	private final Collection<Turn> turns = new ConcurrentLinkedQueue<>();
+	private final Collection<Start> starts = new ConcurrentLinkedQueue<>();
 
 	private final Set<UUID> postponed = ConcurrentHashMap.newKeySet();
 
@@ -70,7 +70,7 @@ final class Outages implements Feature {
 		boolean fails = ownQueue && Time.now() < this.downUntil.get();
 		// once the provider is back, probes must succeed
 		boolean postpones = (!ownQueue || this.downUntil.get() == 0) && !fails && this.postponed.add(job.jobId());
-		this.turns.add(new Turn(job.jobId(), job.attempt(), Time.now(), postpones));
+		this.starts.add(new Start(job.jobId(), job.attempt(), Time.now(), postpones));
 		if (fails) {
 			throw new Handlers.DrawnFailure();
 		}
@@ -130,13 +130,13 @@ final class Outages implements Feature {
 		if (this.sawBreaker) {
 			verdict.saw(BREAKER);
 		}
-		Map<UUID, Turn> previous = new HashMap<>();
-		for (Turn turn : this.turns) {
-			Turn before = previous.put(turn.job(), turn);
+		Map<UUID, Start> previous = new HashMap<>();
+		for (Start start : this.starts) {
+			Start before = previous.put(start.job(), start);
 			if (before != null && before.postpones()) {
-				verdict.require(turn.attempt() == before.attempt(), NO_ATTEMPT, turn, turn.job());
-				verdict.require(turn.at() >= before.at() + TimeUnit.MICROSECONDS.convert(DELAY)
-						|| DueTimes.wasMoved(history, turn.job()), NOT_EARLY, turn, turn.job());
+				verdict.require(start.attempt() == before.attempt(), NO_ATTEMPT, start, start.job());
+				verdict.require(start.at() >= before.at() + TimeUnit.MICROSECONDS.convert(DELAY)
+						|| DueTimes.wasMoved(history, start.job()), NOT_EARLY, start, start.job());
 			}
 		}
 		history.calls("pause until").forEach((pause) -> checkPause(history, verdict, pause));
@@ -162,7 +162,7 @@ final class Outages implements Feature {
 		return List.of(NO_ATTEMPT, NOT_EARLY, PAUSED, BREAKER);
 	}
 
-	private record Turn(UUID job, int attempt, long at, boolean postpones) {
+	private record Start(UUID job, int attempt, long at, boolean postpones) {
 
 	}
 

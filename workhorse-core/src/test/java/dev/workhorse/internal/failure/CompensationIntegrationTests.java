@@ -29,7 +29,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The mark of a compensation lasts exactly as long as the work that has undone the steps.
+ * The compensated flag lasts exactly as long as the work that has undone the steps.
  */
 class CompensationIntegrationTests extends AbstractFailureTests {
 

@@ -250,7 +250,7 @@ class RecurringDispatcherIntegrationTests {
 			this.dispatchers.begin(this.dispatchers.last(name));
 			this.dispatchers.awaitRetry(this.dispatchers.last(name), Duration.ofHours(5));
 		}
-		// what gave way is made up for by the one that took its place
+		// the superseding run makes up for the superseded one
 		assertThat(this.dispatchers.occurrences(name)).last()
 			.isEqualTo(new Occurrence(name, at("01T03:00"), (overlap) ? at("01T02:00") : null, false));
 		assertThat(database.jdbc()

@@ -98,12 +98,12 @@ class TakeDueIntegrationTests extends AbstractStatementTests {
 			value = { "state = 'ready' | true | false", "state = 'scheduled' | true | false",
 					"suspended = true | false | true", "state = 'waiting' | false | true",
 					"state = 'waiting', after_id = job_id | false | false" })
-	void lastJobIsSupersededUnlessItHasBegun(String assignments, boolean givesWay, boolean running) {
+	void lastJobIsSupersededUnlessItHasBegun(String assignments, boolean superseded, boolean running) {
 		UUID last = job(assignments);
 		setJob(last, "occurrence = jsonb_build_object('previous', cast(? as text))", at(-120));
 		schedule("s", "last_job_id = ?, last_at = ?", last, at(-60));
-		assertThat(take().run().row("waiting_id", "running", "previous")).containsExactly((givesWay) ? last : null,
-				running, at((givesWay) ? -120 : -60));
+		assertThat(take().run().row("waiting_id", "running", "previous")).containsExactly((superseded) ? last : null,
+				running, at((superseded) ? -120 : -60));
 	}
 
 	@Test

@@ -33,16 +33,16 @@ class AwaitedAfterCrashesIntegrationTests {
 	void quarantinedJobRunsOnceItIsAwaited() {
 		Set<UUID> jobs = Set.of(database.queue().enqueue("work", 1), database.queue().enqueue("work", 2));
 		database.jdbc().update("update workhorse.job_run set crashes = 2");
-		CompletableFuture<UUID> hasTheTurn = new CompletableFuture<>();
+		CompletableFuture<UUID> runsAlone = new CompletableFuture<>();
 		Workhorse node = this.nodes
 			.start((builder) -> builder.handler(Nodes.handling("work", Integer.class, (n, job) -> {
-				if (hasTheTurn.complete(job.jobId())) {
+				if (runsAlone.complete(job.jobId())) {
 					new CountDownLatch(1).await();
 				}
 				return "done";
 			})));
-		assertThat(hasTheTurn).succeedsWithin(PATIENCE);
-		UUID other = jobs.stream().filter((job) -> !job.equals(hasTheTurn.join())).findFirst().orElseThrow();
+		assertThat(runsAlone).succeedsWithin(PATIENCE);
+		UUID other = jobs.stream().filter((job) -> !job.equals(runsAlone.join())).findFirst().orElseThrow();
 		this.nodes.await(other, JobState.RUNNING);
 		this.nodes.pollAndClaim();
 		assertThat(node.workflows().await(other, String.class, PATIENCE)).isEqualTo("done");

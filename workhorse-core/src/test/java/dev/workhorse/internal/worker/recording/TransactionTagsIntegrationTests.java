@@ -47,7 +47,7 @@ class TransactionTagsIntegrationTests extends AbstractStatementTests {
 		Rows free = seenDuring(() -> {
 			statement("worker/recording/begin-batch-transaction").with(items).run();
 			assertThat(mayWriteStep(items[9])).isEqualTo(true);
-			assertThat(marks()).isEqualTo(8);
+			assertThat(tags()).isEqualTo(8);
 		}, FREE_RUNS);
 		assertThat(free.count()).isEqualTo(10);
 	}
@@ -153,10 +153,10 @@ class TransactionTagsIntegrationTests extends AbstractStatementTests {
 
 	private List<Object> beginAndCountMarks(Lease lease) {
 		return inTransaction(() -> List
-			.of(statement("worker/recording/begin-handler-transaction").with(lease).run().value("has_lease"), marks()));
+			.of(statement("worker/recording/begin-handler-transaction").with(lease).run().value("has_lease"), tags()));
 	}
 
-	private Object marks() {
+	private Object tags() {
 		return select("select count(*) from pg_locks where locktype = 'advisory' and pid = pg_backend_pid()").value();
 	}
 
