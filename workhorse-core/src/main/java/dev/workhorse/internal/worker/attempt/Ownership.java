@@ -21,7 +21,7 @@ public final class Ownership {
 		/** The result is committed. */
 		RECORDED,
 
-		/** The lease is lost: it has expired, or the job was erased or aborted. */
+		/** The lease has expired or was given up, or the job was erased or aborted. */
 		LOST,
 
 		/** The lease is lost, because a newer execution has replaced the job. */

@@ -7,10 +7,13 @@ import org.springframework.transaction.support.TransactionSynchronization;
  * that the handler rolls back and runs again. It is an {@code Error}, so that no
  * {@code catch (Exception)} mistakes it for a failure of the effect's work. If the
  * handler catches it anyway, it prevents the commit as a transaction synchronization.
+ * <p>
+ * Keep the name of this class: interceptors see it, and it is a value of the tag
+ * {@code error} of the meter {@code workhorse.attempt}.
  */
-final class RollbackAndRerun extends Error implements TransactionSynchronization {
+final class GivingWay extends Error implements TransactionSynchronization {
 
-	RollbackAndRerun(String what) {
+	GivingWay(String what) {
 		super("The handler runs again once %s is stored; do not catch this".formatted(what), null, false, false);
 	}
 
