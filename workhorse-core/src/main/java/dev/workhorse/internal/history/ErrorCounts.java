@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ErrorCounts {
 
-	/** Must match the limit in {@code sum_errors.sql}. */
+	/**
+	 * The max number of error classes that are counted by name. Must match the limit in
+	 * {@code sum_errors.sql}.
+	 */
 	static final int MAX_NAMES = 10;
 
 	private static final String OTHERS = "";

@@ -14,11 +14,14 @@ import dev.workhorse.observation.AttemptOutcome;
 import dev.workhorse.observation.DependentOutcome;
 
 /**
- * Counts by job type what happens on this node, in memory.
+ * Counts this node's requests, attempt outcomes and errors by job type, in memory.
  */
 public final class HistoryCounter implements AttemptFailureListener {
 
-	/** Further types are counted as {@link #UNNAMED}. */
+	/**
+	 * The max number of job types that are counted by name. Further types are counted
+	 * together as {@link #UNNAMED}.
+	 */
 	static final int MAX_TYPES = 1_000;
 
 	/** Stands for all types beyond {@link #MAX_TYPES}. No real job has this type. */

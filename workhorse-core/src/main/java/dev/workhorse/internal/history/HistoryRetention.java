@@ -8,14 +8,21 @@ import dev.workhorse.internal.sql.SqlStatement;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Keeps the history small.
+ * Limits the size of the stored statistics per job type: it merges old per-minute rows
+ * into hourly rows, and deletes old hourly rows.
  */
 public final class HistoryRetention {
 
-	/** The age at which a minute is folded into its hour. */
+	/**
+	 * The age at which a per-minute row of statistics is merged into the row for its
+	 * hour.
+	 */
 	public static final Duration MINUTES = Period.MINUTES_KEPT;
 
-	/** The age at which an hour is removed, counted from its start. */
+	/**
+	 * The age at which an hourly row of statistics is deleted, counted from the start of
+	 * its hour.
+	 */
 	public static final Duration HOURS = Period.KEPT.plusHours(1);
 
 	private static final SqlStatement FOLD_MINUTES = SqlStatement.load(HistoryRetention.class, "fold-minutes.sql");
@@ -26,8 +33,8 @@ public final class HistoryRetention {
 	}
 
 	/**
-	 * Fold one batch of old minutes, and remove one batch of old hours. Only one node may
-	 * call this method at a time.
+	 * Merge one batch of old per-minute rows into hourly rows, and delete one batch of
+	 * old hourly rows. Only one node may call this method at a time.
 	 * @return the number of rows in the larger batch
 	 */
 	public static int shrink(SchemaJdbc jdbc, int maxRows) {

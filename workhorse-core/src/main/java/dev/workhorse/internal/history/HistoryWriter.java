@@ -13,7 +13,8 @@ import dev.workhorse.internal.sql.SqlStatement;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Adds this node's counts to those of all nodes.
+ * Adds the statistics per job type that this node has counted in memory to the totals of
+ * all nodes in the database.
  */
 public final class HistoryWriter {
 
@@ -37,8 +38,8 @@ public final class HistoryWriter {
 	}
 
 	/**
-	 * Store the counts since the last call. Counts that cannot be stored wait for the
-	 * next call, and keep their minute.
+	 * Store the counts collected since the last call. If that fails, the next call tries
+	 * again, and still adds them to the minute in which they were collected.
 	 */
 	public synchronized void store() {
 		storeTaken();

@@ -13,10 +13,13 @@ import java.time.temporal.ChronoUnit;
  */
 record Period(Instant from, Instant until, Duration step) {
 
-	/** How long figures are kept. */
+	/** How long the statistics per job type are kept. */
 	static final Duration KEPT = Duration.ofDays(8);
 
-	/** Minutes are folded into hours a little later than a report stops using them. */
+	/**
+	 * How long per-minute statistics are kept before they are merged into hourly ones.
+	 * This is a little longer than the last hour, for which reports use them.
+	 */
 	static final Duration MINUTES_KEPT = Duration.ofMinutes(65);
 
 	static Period covering(Instant from, Instant until, Instant now) {

@@ -1,5 +1,6 @@
 /**
- * Keeps eight days of figures by job type, for all nodes together.
+ * Keeps eight days of statistics by job type, such as counts and durations, summed over
+ * all nodes.
  */
 @NullMarked
 package dev.workhorse.internal.history;

@@ -6,8 +6,8 @@ package dev.workhorse.internal.job;
 public final class BatchScan {
 
 	/**
-	 * The max number of ready jobs that are scanned. If a queue has more, the batch
-	 * linger does not apply, and a batch starts without waiting to fill up.
+	 * The max number of ready jobs that are scanned. If a queue has more, a batch starts
+	 * without waiting to fill up.
 	 */
 	public static final int MAX_CANDIDATES = 5_000;
 

@@ -10,7 +10,8 @@ import dev.workhorse.recurring.Occurrence;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts an {@link Occurrence} to and from the JSON that is stored with its job.
+ * Converts an {@link Occurrence}, which describes one run of a recurring job, to and from
+ * the JSON that is stored with its job.
  */
 public final class OccurrenceText {
 
@@ -18,7 +19,7 @@ public final class OccurrenceText {
 	}
 
 	/**
-	 * Write an occurrence as JSON.
+	 * Write the details of one run of a recurring job as JSON.
 	 * @param runNow the actor and the reason of a manual run as a JSON object,
 	 * {@code null} for a planned run
 	 */
@@ -32,7 +33,7 @@ public final class OccurrenceText {
 	}
 
 	/**
-	 * Read an occurrence from JSON.
+	 * Read the details of one run of a recurring job from JSON.
 	 * @param json the JSON text, {@code null} for a job that no recurring job created
 	 */
 	public static @Nullable Occurrence read(@Nullable String json) {

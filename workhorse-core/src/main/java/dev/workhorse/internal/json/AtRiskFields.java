@@ -36,20 +36,23 @@ final class AtRiskFields {
 	private static final int MAX_GENERICS_DEPTH = 5;
 
 	/**
-	 * The fields through which an at-risk field of a nested object can be reached.
+	 * The fields that lead to a nested object with a field that may be lost in a JSON
+	 * round trip.
 	 */
 	private final Set<Field> fieldsOnPath = ConcurrentHashMap.newKeySet();
 
 	/**
-	 * The at-risk fields that have not yet had two different values.
+	 * The fields that may be lost in a JSON round trip, and that have not yet been seen
+	 * with two different values.
 	 */
 	private final Set<Field> watched = ConcurrentHashMap.newKeySet();
 
 	private final Map<Field, Integer> firstValues = new ConcurrentHashMap<>();
 
 	/**
-	 * Find the at-risk fields from the declared types. Where those are not enough, as in
-	 * an {@code Envelope<T>}, use the runtime types in the first value.
+	 * Find the fields that may be lost in a JSON round trip, from the declared types.
+	 * Where those are not enough, as in an {@code Envelope<T>}, use the runtime types in
+	 * the first value.
 	 */
 	AtRiskFields(Object first) {
 		Set<Class<?>> explored = new HashSet<>();
@@ -116,8 +119,8 @@ final class AtRiskFields {
 	}
 
 	/**
-	 * Return whether the given object has the first or second distinct value of a watched
-	 * field.
+	 * Return whether a tracked field in the given object has a value not seen before. A
+	 * field is tracked only until two different values have been seen.
 	 */
 	boolean seesNewValue(Object root) {
 		AtomicBoolean seen = new AtomicBoolean();

@@ -11,9 +11,9 @@ import org.springframework.dao.TransientDataAccessResourceException;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Limits how much serialized JSON all concurrent calls in a JVM keep in memory. A call
- * learns its size only while it serializes, so one call at a time may exceed the shared
- * budget. Otherwise all calls could end up waiting for each other.
+ * Limits how much serialized JSON all concurrent API calls, such as enqueues, in a JVM
+ * keep in memory. A call learns its size only while it serializes, so one call at a time
+ * may exceed the shared budget. Otherwise all calls could end up waiting for each other.
  * <p>
  * The calls that occupy the budget may need the connection or the locks of a transaction
  * that is waiting here. If they stall, a call in a transaction may therefore exceed the

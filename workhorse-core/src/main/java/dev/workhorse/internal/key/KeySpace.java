@@ -21,12 +21,15 @@ public enum KeySpace implements Labeled {
 	DEDUPE,
 
 	/**
-	 * The time slots of {@code Conductor}, each of which belongs to a task, a queue and
-	 * optionally a dedupe key.
+	 * The fixed time windows (slots) by which {@code Conductor} throttles or debounces
+	 * requests. Each belongs to a job type, a queue and optionally a dedupe key.
 	 */
 	SLOT,
 
-	/** Resources that clients address with an idempotency key. */
+	/**
+	 * The name of the resource that a client's request with an idempotency key is for.
+	 * Its hash is stored with the job, to detect reuse of the key for another resource.
+	 */
 	RESOURCE,
 
 	/**

@@ -14,7 +14,8 @@ import org.springframework.dao.DataAccessException;
  * Limits how long a request waits for a key that another transaction has locked. In the
  * caller's transaction, a limit needs a savepoint, so that a timeout leaves the
  * transaction usable. That costs round trips, so the wait is limited there only if a
- * limit is configured, or if the thread could be waiting for itself.
+ * limit is configured, or if the thread could be waiting for a lock of its own suspended
+ * transaction.
  */
 public final class KeyWait {
 

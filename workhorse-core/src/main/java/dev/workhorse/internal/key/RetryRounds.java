@@ -9,7 +9,8 @@ import org.springframework.dao.CannotAcquireLockException;
 public final class RetryRounds {
 
 	/**
-	 * The max number of rounds in one call.
+	 * The max number of times that one call runs its statements while other transactions
+	 * keep changing the same key or job.
 	 */
 	public static final int MAX = 100;
 
@@ -17,7 +18,8 @@ public final class RetryRounds {
 	}
 
 	/**
-	 * Create the exception for a call that has used up its rounds.
+	 * Create the exception for a call that has repeated its statements the max number of
+	 * times.
 	 * @param keys a description of the keys that is safe to show
 	 * @param call the word for the call in the message, such as {@code request}
 	 * @return the exception to throw

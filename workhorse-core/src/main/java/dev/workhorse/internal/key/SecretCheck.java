@@ -16,15 +16,16 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 public final class SecretCheck {
 
 	/**
-	 * Checks nothing. Used for requests without a key, and while the schema has no check
-	 * value yet.
+	 * Checks nothing. Used for requests without a key, and while the schema has not yet
+	 * recorded which secret its keys are hashed with.
 	 */
 	public static final SecretCheck NONE = new SecretCheck(null, (jdbc) -> {
 	});
 
 	/**
-	 * The first round in which the secret is verified. Ordinary races cause the earlier
-	 * rounds, and should not cost an extra query.
+	 * The iteration of a request's retry loop from which the secret is verified. The
+	 * first iterations are usually caused by ordinary races with other requests, and
+	 * should not cost an extra query.
 	 */
 	private static final int FIRST_VERIFIED_ROUND = 2;
 
@@ -42,8 +43,9 @@ public final class SecretCheck {
 	}
 
 	/**
-	 * Check whether a request is still undecided because the schema's secret was
-	 * replaced. Does nothing in the first rounds.
+	 * Check whether a request's statement keeps returning no outcome because the secret
+	 * for hashing keys was replaced in the schema. Does nothing in the first iterations
+	 * (rounds) of the request's retry loop.
 	 * @throws KeySecretException if the secret was replaced
 	 */
 	public void verify(SchemaJdbc jdbc, int round) {

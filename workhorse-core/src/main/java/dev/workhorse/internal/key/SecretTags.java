@@ -10,7 +10,7 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
  * Identifies the secret that a stored key was hashed with. Each key is stored with a tag,
- * which is the first bytes of the secret's check value.
+ * which is the first bytes of a hash derived from the secret (its check value).
  */
 final class SecretTags {
 

@@ -12,8 +12,9 @@ import java.util.Map;
 public final class BlankHints {
 
 	/**
-	 * A text that nodes of schema versions 1 and 2 ignore. Used for echoes and for kinds
-	 * that they do not know.
+	 * A text that nodes of schema versions 1 and 2 ignore. Used for the notifications
+	 * that a node sends to itself as a test (echoes), and for kinds of notification that
+	 * those nodes do not know.
 	 */
 	private static final String IGNORED = " ";
 

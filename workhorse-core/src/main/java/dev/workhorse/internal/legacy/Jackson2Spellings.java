@@ -51,8 +51,9 @@ public final class Jackson2Spellings extends DeserializationProblemHandler {
 			@Override
 			public BeanDeserializerBuilder updateBuilder(DeserializationConfig config, BeanDescription bean,
 					BeanDeserializerBuilder builder) {
-				// Keep ignoring unknown properties if the mapper's settings or another
-				// problem handler could reject them.
+				// Turn off the class's "ignore unknown properties" only if that cannot
+				// make reading fail. It could if FAIL_ON_UNKNOWN_PROPERTIES is on, or the
+				// mapper has another problem handler.
 				if (!config.isEnabled(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
 						&& config.getProblemHandlers().next() == null) {
 					builder.setIgnoreUnknownProperties(false);

@@ -33,8 +33,8 @@ public final class ReleasedEvents {
 	}
 
 	/**
-	 * Return the key with its times in UTC if an earlier release stored that form and the
-	 * given form is free. Otherwise return the given key.
+	 * Return the key with its times in UTC if an earlier release stored that form and no
+	 * event owns the key as given. Otherwise return the given key.
 	 */
 	public EnqueueKey storedForm(EnqueueKey key) {
 		EnqueueKey utc = ReceivedTimes.inUtc(key);

@@ -53,8 +53,9 @@ public final class ReleasedRequests {
 	}
 
 	/**
-	 * Drop the {@link TypeIds} if this node's handler gets the same value without them.
-	 * Nodes of earlier releases can then run the job and recognize its repeats.
+	 * Remove the polymorphic {@link TypeIds} from the payload if this node's handler gets
+	 * the same value without them. Nodes of earlier releases can then run the job, and
+	 * recognize repeats of the request.
 	 */
 	public JobDefinition withoutUnusedTypeIds(JobDefinition job) {
 		if (!this.hasher.mayHaveOlderKeys()) {
@@ -77,8 +78,9 @@ public final class ReleasedRequests {
 	}
 
 	/**
-	 * Return the form in which an earlier release stored the key of this request. Return
-	 * {@code null} if there is none, or if the key's current form is taken.
+	 * Return this request's key in the different form in which an earlier release stored
+	 * it, for example with its times in UTC. Return {@code null} if no such key is
+	 * stored, or if a job already owns the key in its current form.
 	 * @param payload the payload if the key was read from it, otherwise {@code null}
 	 */
 	public @Nullable EnqueueKey olderForm(EnqueueKey key, @Nullable Object payload, String json,
@@ -96,8 +98,8 @@ public final class ReleasedRequests {
 			Function<EnqueueKey, KeyDigest> digest) {
 		EnqueueKey shared = (payload != null) ? PayloadType.of(payload.getClass()).earlierKey(key, payload) : null;
 		String storedPayload = (shared != null) ? olderPayload(digest.apply(shared)) : null;
-		// Earlier releases could give all proxies of a class the same key, so use that
-		// key only if the payloads match too.
+		// Earlier releases could derive the same key from all payloads that are proxies
+		// of one class. So use that key only if the stored payload matches too.
 		boolean same = storedPayload != null && (JsonDifference.between(storedPayload, json, 1).isEmpty()
 				|| this.equivalence.matches(payload, json, storedPayload)
 				|| matchesInUtc(payload, json, storedPayload));

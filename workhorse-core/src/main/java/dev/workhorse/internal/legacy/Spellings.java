@@ -53,8 +53,9 @@ public final class Spellings {
 		if (reading.needsSecondReading || reading.failure != null) {
 			Reading second = read(Mode.RESPELLING, respelled);
 			reading = second.ifRenamedElse(reading);
-			// Warn about ignored prefixed properties only after a success. After a
-			// failure, the third reading below renames them instead.
+			// The second reading does not map a stored name with a prefix, such as _id,
+			// to id. Warn about that only if reading succeeded. After a failure, the
+			// third reading below maps those names too.
 			if (reading.failure == null) {
 				second.prefixed.forEach(this::report);
 			}
@@ -93,8 +94,9 @@ public final class Spellings {
 
 	/**
 	 * Record a property that the mapper is about to ignore.
-	 * @return whether to report the property as unknown: it is seen for the first time in
-	 * a second reading, and resembles no property of the class
+	 * @return whether to report the property as unknown: true only the first time that it
+	 * is still unknown when the JSON is read again with renamed properties, and only if
+	 * it resembles no property of the class
 	 */
 	public boolean recordUnknown(Class<?> type, String name, Supplier<@Nullable Collection<Object>> known) {
 		Reading reading = this.current.get();
@@ -216,8 +218,9 @@ public final class Spellings {
 	 * The stored names that a class does not read.
 	 *
 	 * @param known the names that the class has
-	 * @param seen the unknown names that have caused a second reading
-	 * @param reported the names that were still unknown in the second reading
+	 * @param seen the unknown names that have caused the JSON to be read again with
+	 * renamed properties
+	 * @param reported the names that were still unknown when it was read again
 	 */
 	private record UnknownNames(KnownNames known, Set<String> seen, Set<String> reported) {
 	}

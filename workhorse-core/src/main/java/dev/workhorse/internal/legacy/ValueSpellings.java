@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
- * Reads enums and locales that Jackson 2 and Jackson 3 write differently. Each rule takes
- * the stored text and the value that the mapper read from it, and returns the corrected
- * value.
+ * Corrects the enums and locales read from stored JSON, which Jackson 2 and Jackson 3
+ * write differently. Each rule takes the stored text and the value that the mapper read
+ * from it, and returns the corrected value.
  */
 public final class ValueSpellings {
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Checks dependent jobs whose prerequisites have ended, and releases, fails or cancels
+ * Checks dependent jobs whose prerequisites have ended, and unblocks, fails or cancels
  * them.
  */
 public final class LinkChecker {
@@ -31,9 +31,10 @@ public final class LinkChecker {
 	private static final int MAX_DEPENDENTS = 200;
 
 	/**
-	 * The max number of links that one check reads, and of dependents that it wakes. It
-	 * must exceed {@link #MAX_DEPENDENTS}. Otherwise dependents that become blocked again
-	 * could keep their prerequisite's notice ahead of all other notices.
+	 * The max number of prerequisite links that one check reads, and of dependents that
+	 * it schedules for a check. It must exceed {@link #MAX_DEPENDENTS}. Otherwise, if
+	 * dependents become blocked again, the {@code link_notice} row that reports their
+	 * prerequisite's end could stay first in line and starve all other such rows.
 	 */
 	private static final int MAX_LINKS = 1_000;
 
@@ -76,9 +77,10 @@ public final class LinkChecker {
 	}
 
 	/**
-	 * Check the dependent jobs that watch the given prerequisites, which have just ended.
-	 * @return whether all of them were handled, so that the promoter need not check at
-	 * once
+	 * Check the dependent jobs that are waiting for the given prerequisites, which have
+	 * just ended.
+	 * @return whether all of them were handled, so that the background loop need not
+	 * check them at once
 	 */
 	boolean checkWatchers(List<UUID> ended) {
 		List<Check> checks = check(CHECK_WATCHERS, new MapSqlParameterSource("ids", SqlArrays.uuid(ended)));
@@ -113,7 +115,7 @@ public final class LinkChecker {
 			return switch (verdict) {
 				case "released" -> new Check(verdict, row.getString("queue"), decided(row, DependentOutcome.RELEASED));
 				// Wake the queue of a failed dependent too, because the failure may have
-				// created a failure job.
+				// created a job that runs the failure handler.
 				case "failed" -> new Check(verdict, row.getString("queue"), decided(row, DependentOutcome.FAILED));
 				case "cancelled" -> new Check(verdict, null, decided(row, DependentOutcome.CANCELLED));
 				default -> new Check(verdict, row.getString("wake_queue"), null);

@@ -11,17 +11,18 @@ import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.wakeup.WakeUps;
 
 /**
- * Checks dependent jobs as soon as this node has recorded the end of a prerequisite that
- * they watch. This only lowers latency: a trigger also stores a notice of each such end,
- * which the promoter processes.
+ * Checks whether dependent jobs can start, as soon as this node has recorded the end of
+ * the prerequisite that they are waiting for. This only lowers latency: a trigger also
+ * records each such end in {@code link_notice}, and the loop that makes due jobs ready
+ * processes those rows.
  */
 public final class PrerequisiteWatcher extends Loop {
 
 	private static final int MAX_JOBS = 500;
 
 	/**
-	 * How long to delay the promoter, so that one of its rounds processes the notices of
-	 * many ended jobs.
+	 * How long to wait before waking the loop that makes due jobs ready, so that it can
+	 * process the {@code link_notice} rows of many ended jobs at once.
 	 */
 	private static final Duration NOTICE_DELAY = Duration.ofMillis(200);
 

@@ -3,14 +3,15 @@ package dev.workhorse.internal.loop;
 import java.time.Duration;
 
 /**
- * The time until which a thread blocks. Moving the {@link NodeClock} brings it closer,
- * but stopping that clock does not delay it, so no test can make a wait endless.
+ * The time until which a thread blocks. A test that moves the {@link NodeClock} forward
+ * brings it closer, but stopping that clock does not delay it, so no test can make a wait
+ * endless.
  */
 public final class Deadline {
 
 	/**
-	 * The longest single wait. Moving the clock wakes no thread, so threads check
-	 * regularly.
+	 * The longest time that a thread blocks before it checks the deadline again. A test
+	 * that moves the clock forward wakes no thread, so threads must check regularly.
 	 */
 	private static final Duration MAX_WAIT = Duration.ofMillis(50);
 

@@ -25,7 +25,10 @@ final class HostedRounds {
 	/** The host's thread that runs the current round; {@code null} between rounds. */
 	private @Nullable Thread borrowed;
 
-	/** When the current round was due. For a retry, when the first failed round was. */
+	/**
+	 * When the current iteration was due. While failed iterations are being retried, when
+	 * the first of them was due.
+	 */
 	private long roundDue;
 
 	HostedRounds(Loop loop) {
@@ -57,8 +60,8 @@ final class HostedRounds {
 	}
 
 	/**
-	 * Move the next round after a wake-up. A round that is under way does so when it
-	 * ends.
+	 * Reschedule the next iteration after a wake-up has made it due earlier. Does nothing
+	 * while an iteration is running, because that one schedules the next when it ends.
 	 */
 	void rescheduleIfWaiting() {
 		if (this.host != null && this.scheduled != null && this.borrowed == null) {
@@ -97,7 +100,8 @@ final class HostedRounds {
 
 	private boolean borrowThread() {
 		synchronized (this.loop) {
-			// The host may start a round that was cancelled a moment too late.
+			// Skip this run if it is obsolete. The executor may have started it just
+			// before it was cancelled.
 			if (this.borrowed != null || this.scheduled == null) {
 				return false;
 			}

@@ -43,12 +43,15 @@ public abstract class Loop {
 
 	private volatile boolean running;
 
-	/** Whether a stop has given up waiting, in which case {@link #last} is skipped. */
+	/**
+	 * Whether {@link #stop(long)} has reached its deadline before the loop ended. The
+	 * final call of {@link #last} is then skipped.
+	 */
 	private volatile boolean abandoned;
 
 	private UnaryOperator<Duration> waits = UnaryOperator.identity();
 
-	/** Guarded by this object's monitor. */
+	/** The number of finished iterations; guarded by this object's monitor. */
 	private long rounds;
 
 	protected Loop(String name) {
@@ -56,13 +59,14 @@ public abstract class Loop {
 	}
 
 	/**
-	 * Work once.
+	 * Do one iteration (round) of the loop's work.
 	 * @return how long to wait before the next round
 	 */
 	protected abstract Duration round();
 
 	/**
-	 * Finish the work after the last round.
+	 * Called once after the loop's last iteration, so that a subclass can finish
+	 * remaining work.
 	 */
 	protected void last() {
 	}
@@ -75,14 +79,16 @@ public abstract class Loop {
 	}
 
 	/**
-	 * Run the rounds on the threads of a host. Call this method before the start.
+	 * Run the loop's iterations on the shared threads of a {@link LoopHost}, instead of
+	 * on a thread of its own. Call this method before the start.
 	 */
 	public final synchronized void runOn(LoopHost host) {
 		this.hosted.use(host);
 	}
 
 	/**
-	 * Change the waits that successful rounds return. Call this method before the start.
+	 * Set a function that adjusts the delay between a successful iteration and the next
+	 * one, for example to slow an idle loop down. Call this method before the start.
 	 */
 	public final void adjustWaits(UnaryOperator<Duration> waits) {
 		this.waits = waits;
@@ -165,8 +171,8 @@ public abstract class Loop {
 	}
 
 	/**
-	 * How long a round on the host has been due without succeeding; negative if none is
-	 * due.
+	 * For a loop that runs on shared threads, how long an iteration has been due without
+	 * succeeding; negative if none is due.
 	 */
 	public final synchronized Duration overdue() {
 		long due = (this.hosted.isInRound() || isFailing()) ? this.hosted.roundDue() : this.next;
@@ -220,7 +226,8 @@ public abstract class Loop {
 	}
 
 	/**
-	 * Forget the wake-ups so far, because the round that begins now answers them.
+	 * Discard the pending wake-up requests, because the iteration that begins now does
+	 * the work that they asked for.
 	 */
 	final synchronized void clearWakeUps() {
 		this.next = System.nanoTime() + NEVER;
@@ -268,7 +275,8 @@ public abstract class Loop {
 			}
 		}
 		catch (Throwable ex) {
-			// Logging needs memory, too. The next failed round tries to log again.
+			// Ignore the failure, because logging can itself run out of memory. The next
+			// failed iteration tries to log again.
 		}
 	}
 

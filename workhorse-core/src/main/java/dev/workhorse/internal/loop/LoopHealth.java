@@ -16,7 +16,10 @@ final class LoopHealth {
 
 	static final long LONGEST_BACK_OFF = Duration.ofMillis(500).toNanos();
 
-	/** Shorter failures are not reported, so that one lost connection raises no alarm. */
+	/**
+	 * How long a loop must keep failing before that is reported, so that one lost
+	 * connection raises no alarm.
+	 */
 	private static final long PERSISTENT = Duration.ofSeconds(3).toNanos();
 
 	/** The nanoseconds to wait before a retry; zero if the last round succeeded. */

@@ -42,8 +42,9 @@ public final class NodeClock {
 	}
 
 	/**
-	 * Stop the clock, so that a slow machine looks like a fast one. Each reading still
-	 * adds a nanosecond, which keeps events in order. Only tests call it.
+	 * Stop the clock, so that timing decisions in a test do not depend on the speed of
+	 * the machine. Each reading still adds a nanosecond, which keeps events in order.
+	 * Only tests call it.
 	 */
 	public static synchronized void freeze() {
 		if (frozen == null) {

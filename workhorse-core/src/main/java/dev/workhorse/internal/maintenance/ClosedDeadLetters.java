@@ -28,8 +28,8 @@ final class ClosedDeadLetters {
 	private volatile Cursor cursor = START;
 
 	/**
-	 * Flag the closed dead letters in the next slice, and continue with further slices as
-	 * long as each has some to flag.
+	 * Flag the dead letters in the next batch that were redriven or replaced by a newer
+	 * job. Continue with further batches as long as each has some to flag.
 	 */
 	void flagNextSlice(SchemaJdbc jdbc, BooleanSupplier stopping) {
 		do {

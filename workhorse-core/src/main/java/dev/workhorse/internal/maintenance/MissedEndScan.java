@@ -10,7 +10,8 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
  * Finds prerequisites that ended while triggers were off, and schedules a check of their
- * dependents. Each run scans one slice of the watched prerequisites.
+ * dependents. Each call scans the next batch of the prerequisites that dependents are
+ * currently waiting for.
  */
 final class MissedEndScan {
 

@@ -6,13 +6,14 @@ import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.sql.SchemaJdbc;
 
 /**
- * Runs the periodic checks of {@link Maintenance} every minute if the clean-up interval
- * is longer than that. This is a separate loop, because an infrequent clean-up can
- * outlast the leases that the checks extend.
+ * Runs the checks that normally follow each {@link Maintenance} clean-up, such as whether
+ * the secret for hashing keys was replaced. It runs them every minute, and is used if the
+ * clean-up interval is longer than that. The checks also extend leases, which could
+ * expire between two infrequent clean-ups.
  */
 public final class Review extends Loop {
 
-	/** The longest time between two reviews of a store that is not idle. */
+	/** The longest time between two runs of the checks, unless the job store is idle. */
 	public static final Duration INTERVAL = Duration.ofMinutes(1);
 
 	private final SchemaJdbc jdbc;

@@ -27,8 +27,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Stores this node's retention settings and set-up warnings, so that the page of any node
- * can show them. No job depends on this report, so a failure to store it is only logged.
+ * Stores this node's retention settings and set-up warnings, so that the operators' web
+ * page on any node can show them. No job depends on this report, so a failure to store it
+ * is only logged.
  */
 public final class SetupReport {
 

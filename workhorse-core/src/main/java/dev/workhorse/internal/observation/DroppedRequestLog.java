@@ -6,9 +6,10 @@ import dev.workhorse.PrintableText;
 import org.slf4j.Logger;
 
 /**
- * Logs requests that were dropped without the caller noticing, because the call returns
- * only a job id. If the dropped payload differs from the stored one, this is a warning,
- * at most once an hour per job type.
+ * Logs enqueue requests that created no job because their key was already taken. The
+ * caller cannot notice that, because the call returns only a job id. If the dropped
+ * payload differs from the stored one, the message is a warning, at most once an hour per
+ * job type.
  */
 public final class DroppedRequestLog {
 
@@ -33,8 +34,9 @@ public final class DroppedRequestLog {
 	}
 
 	/**
-	 * Log a request that was dropped because an erased job owns its key. The request may
-	 * have been new work, since the erased job has no payload to compare with.
+	 * Log a request that was dropped because its key belongs to a job whose data was
+	 * erased. The request may have been new work, since that job has no payload left to
+	 * compare with.
 	 */
 	public void logErased(String type, UUID jobId) {
 		write(type, this.erasedRepeats.count(type) == 0, "Dropped a request, because the erased job " + jobId

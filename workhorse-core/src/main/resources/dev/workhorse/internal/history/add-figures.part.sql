@@ -1,5 +1,5 @@
--- The conflict clause for "insert into type_history as history". It adds the figures, histograms included, to a row
--- that exists.
+-- The conflict clause for "insert into type_history as history". If the row exists, it adds the new counts and
+-- histograms to the stored ones.
 on conflict (minutes, at, type) do update
 set accepted = history.accepted + excluded.accepted,
     repeated = history.repeated + excluded.repeated,

@@ -1,4 +1,5 @@
--- Moves up to :max_rows minutes that are older than :minutes_kept_ms into their hours, and returns their number.
+-- Merges up to :max_rows per-minute rows of job statistics that are older than :minutes_kept_ms into the rows for their
+-- hours, and returns how many it merged.
 -- Locks: those minutes, then their hours.
 -- Index: type_history_pk.
 with moved as (

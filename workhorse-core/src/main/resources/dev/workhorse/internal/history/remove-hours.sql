@@ -1,4 +1,4 @@
--- Deletes up to :max_rows hours that began more than :kept_ms ago.
+-- Deletes up to :max_rows hourly rows of job statistics whose hour began more than :kept_ms ago.
 -- Locks: the deleted rows.
 -- Index: type_history_pk.
 delete from workhorse.type_history

@@ -1,5 +1,5 @@
--- Sums the figures of a period twice: by step, with a null type, and then by type. If :max_rows leaves out types, those
--- with the most failures and then the most jobs stay.
+-- Sums the job statistics of a period in two ways: per minute or hour (step_no), in rows with a null type, and then per
+-- job type. If :max_rows cuts the list of types short, those with the most failures and then the most jobs are kept.
 -- Locks: none.
 -- Index: type_history_pk.
 select

@@ -1,6 +1,6 @@
--- Arguments for coalesce that give the state of a prerequisite whose job was removed. The state is the unsuccessful one
--- that a dependency check recorded, or 'succeeded' if a check has passed the prerequisite without recording one, or
--- else 'removed'.
+-- Arguments for coalesce that give the state of a prerequisite whose job was removed. If an earlier dependency check
+-- saw the prerequisite end without success, the state is the one that it recorded. If a check has already read the
+-- prerequisite and recorded nothing, the state is 'succeeded'. Otherwise it is 'removed'.
 -- Expects job_link, and of_waiter, the id of the dependent job.
 job_link.ended,
 case

@@ -7,7 +7,8 @@
 -- - the last job of a recurring job;
 -- - a job that a dependent or a callback still needs;
 -- - a dead letter whose failure handler has not finished (see failure_state);
--- - a redrive or newer job whose predecessor is locked, so that bridge_successors cannot update the predecessor.
+-- - a job that has taken over the work of an earlier job, while that earlier job is locked. The function
+--   bridge_successors must update the earlier job first.
 -- Locks: the jobs, then those that they took over from and the children that outlive them; skips locked ones.
 -- Indexes: job_outcome_pk, job_pk, job_run_pk, job_child_uq, recurring_job_pk, event_job_idx, job_origin_heir_idx,
 -- and the primary keys of the other tables.

@@ -1,5 +1,6 @@
 -- Scans up to :max_rows signals after a cursor, and deletes those that were left behind because they arrived while
--- their job was being deleted or erased. Returns the next cursor, or no row at the end of the table.
+-- their job was being deleted, or its data was being erased. Returns the next cursor, or no row at the end of the
+-- table.
 -- Locks: the deleted signals; skips locked ones.
 -- Indexes: event_job_idx, job_pk.
 with seen as materialized (

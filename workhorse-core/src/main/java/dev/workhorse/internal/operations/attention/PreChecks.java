@@ -19,11 +19,12 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * @param ready whether a job is ready
  * @param overdue whether due work may have stalled
  * @param runningSince when the oldest running job started
- * @param chains whether failing jobs may have been superseded
+ * @param chains whether failing jobs may have been replaced by newer jobs
  * @param irregularSchedules whether a recurring job may be unsuccessful, paused or no
  * longer declared
  * @param pauses whether a queue may be paused
- * @param lingering whether there may be a lingering handler
+ * @param lingering whether there may be a handler that still runs after its attempt has
+ * ended
  * @param recurring whether there is a recurring job
  * @param oldSnapshot whether a snapshot is old enough to hold vacuum back
  * @param workflows whether jobs may wait for other jobs

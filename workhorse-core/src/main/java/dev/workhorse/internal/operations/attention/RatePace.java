@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Tells whether a backlog shrinks as fast as the queue's rate limits allow. It counts the
- * starts, because a job's blocked reasons are unreliable here: between two claims, a rate
- * briefly has capacity again.
+ * Tells whether a queue's backlog shrinks as fast as its rate limits allow. It counts how
+ * many jobs have started. Asking whether a job is blocked by the limit right now would be
+ * unreliable, because between two claims the limit briefly has capacity again.
  */
 final class RatePace {
 
@@ -23,7 +23,10 @@ final class RatePace {
 
 	private static final double MOST_OF_A_RATE = 0.8;
 
-	/** With a longer period, a queue that has stopped would be noticed too late. */
+	/**
+	 * The longest period of a rate limit that can excuse a backlog. With a longer period,
+	 * a queue that has stopped would be noticed too late.
+	 */
 	private static final Duration MAX_PERIOD = Duration.ofMinutes(5);
 
 	private final CallerTransaction transaction;

@@ -15,8 +15,8 @@ import dev.workhorse.operations.ErrorGroup;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Tells from the history of the last 15 minutes whether a job type works, although some
- * of its jobs fail or are postponed.
+ * Tells from the success counts of the last 15 minutes whether enough jobs of a type
+ * still succeed, while some of its jobs fail or are postponed.
  */
 final class RecentSuccesses {
 
@@ -26,14 +26,18 @@ final class RecentSuccesses {
 	private static final SqlStatement FIND_NEARBY_SUCCESSES = SqlStatement.load(RecentSuccesses.class,
 			"find-nearby-successes.sql");
 
-	/** Nodes store their history once a minute. */
+	/**
+	 * How far the stored success counts may lag behind, because nodes store them only
+	 * once a minute.
+	 */
 	private static final Duration HISTORY_LAG = Duration.ofSeconds(70);
 
 	private static final int MAX_NEARBY = 2_500;
 
 	/**
-	 * If more groups begin to fail at once, an outage is likely, so they are not
-	 * examined.
+	 * The max number of newly failing error groups for which successes are looked up in
+	 * the jobs themselves. If more groups begin to fail at once, an outage is likely, so
+	 * the others are not examined.
 	 */
 	private static final int MAX_NEW_GROUPS = 3;
 
@@ -62,8 +66,9 @@ final class RecentSuccesses {
 	}
 
 	/**
-	 * Return the groups that began to fail too recently for the history, and whose type
-	 * has had enough successes in that time.
+	 * Return the error groups that began to fail so recently that the stored success
+	 * counts do not cover that time yet, but whose job type has had enough successes
+	 * meanwhile. Those successes are looked up in the jobs themselves.
 	 */
 	List<ErrorGroup> notStoredYetFor(List<ErrorGroup> groups, int successesForEachJob, Instant now) {
 		Instant since = now.minus(HISTORY_LAG);
@@ -84,7 +89,7 @@ final class RecentSuccesses {
 	}
 
 	/**
-	 * The successes of a type that works.
+	 * The recent successes that a job type must have to count as healthy.
 	 *
 	 * @param type the job type
 	 * @param successes how many there must be

@@ -10,27 +10,46 @@ import dev.workhorse.internal.operations.query.BlockedReasons;
 import dev.workhorse.operations.ErrorGroup;
 
 /**
- * Judges each group of retrying jobs by its attempts and by the recent successes of its
- * type. The successes are read once for all groups.
+ * Decides how serious each group of retrying jobs (those with the same type and error)
+ * is, from their attempt counts and from how many jobs of that type have succeeded
+ * recently. The successes are read once for all groups.
  */
 final class RetryVerdicts {
 
-	/** Postponed work is an error after this time, if its type no longer succeeds. */
+	/**
+	 * Jobs that have been postponed for longer than this are reported as an error, unless
+	 * jobs of their type still succeed.
+	 */
 	static final Duration LONG_POSTPONED = Duration.ofHours(1);
 
-	/** Fewer jobs with the same error are normal, unless one fails repeatedly. */
+	/**
+	 * The number of retrying jobs with the same error from which the group is examined. A
+	 * smaller group is normal, unless one of its jobs fails repeatedly.
+	 */
 	private static final int MANY_RETRYING_JOBS = 10;
 
-	/** A type works if this many of its jobs succeed for each retrying job. */
+	/**
+	 * A job type counts as healthy if at least this many of its jobs have recently
+	 * succeeded for each job that is retrying.
+	 */
 	private static final int SUCCESSES_FOR_EACH_RETRY = 20;
 
-	/** From this attempt on, a job's failures are no bad luck, even if its type works. */
+	/**
+	 * A job that has failed this many attempts is reported as an error, even if other
+	 * jobs of its type succeed.
+	 */
 	private static final int CERTAIN_ATTEMPTS = 5;
 
-	/** The large or repeatedly failing groups whose type succeeds too rarely. */
+	/**
+	 * The error groups that have many jobs or a repeatedly failing job, and whose job
+	 * type has too few recent successes.
+	 */
 	private final List<ErrorGroup> withFewSuccesses;
 
-	/** The part of those groups that is long postponed, and has no recent success. */
+	/**
+	 * The groups in {@link #withFewSuccesses} whose jobs have only been postponed, for a
+	 * long time, and whose job type has no recent success.
+	 */
 	private final List<ErrorGroup> withoutSuccess;
 
 	RetryVerdicts(RecentSuccesses successes, List<ErrorGroup> groups, Instant now) {
@@ -74,16 +93,25 @@ final class RetryVerdicts {
 	 */
 	enum Verdict {
 
-		/** The jobs are few, or their type works. This raises no issue. */
+		/**
+		 * Only a few jobs are retrying, or enough other jobs of their type succeed. This
+		 * raises no issue.
+		 */
 		NORMAL,
 
 		/** Many jobs are postponed, or one is postponed repeatedly. This is a warning. */
 		POSTPONED,
 
-		/** A job fails repeatedly, although its type works. This is a warning. */
+		/**
+		 * A job fails repeatedly, although enough other jobs of its type succeed. This is
+		 * a warning.
+		 */
 		UNLUCKY,
 
-		/** The work does not get done. This is an error. */
+		/**
+		 * A job has failed many attempts, or too few jobs of the type succeed. This is an
+		 * error.
+		 */
 		BROKEN
 
 	}

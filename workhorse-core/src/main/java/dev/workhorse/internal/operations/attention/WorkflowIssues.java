@@ -11,8 +11,10 @@ import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.QueuePause;
 
 /**
- * Finds the workflows that are stuck. A postponement, a lingering handler and an intended
- * pause are no failure and have warnings of their own, so they do not count here.
+ * Finds the workflows that are stuck. A workflow does not count as stuck if it only waits
+ * for a postponed job, for an intentionally paused queue, or for a handler that still
+ * runs after its attempt has ended. Those are not failures, and have warnings of their
+ * own.
  */
 final class WorkflowIssues {
 
@@ -21,8 +23,8 @@ final class WorkflowIssues {
 
 	/**
 	 * Find the stuck workflows.
-	 * @param retriesFail whether any retries are an error; otherwise waiting for a retry
-	 * is only a warning
+	 * @param retriesFail whether any retrying jobs are already reported as an error; if
+	 * not, workflows that only wait for a retry cause just a warning
 	 */
 	static Excerpt<Issue> find(OpenWorkflows open, List<Issue> queueIssues, boolean retriesFail) {
 		boolean allReadyServed = queueIssues.stream().allMatch((issue) -> issue.kind().equals("late"));

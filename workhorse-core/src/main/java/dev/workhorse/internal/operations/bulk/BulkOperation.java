@@ -8,9 +8,9 @@ import dev.workhorse.internal.transaction.Session;
 import dev.workhorse.operations.Audit;
 
 /**
- * Applies one kind of bulk action to a slice of jobs. The SQL function
- * {@code bulk_action_applies} decides which jobs are eligible, and {@link BulkEngine}
- * selects, orders and locks them.
+ * Applies one kind of bulk action to a slice of jobs, which is the part of the selection
+ * that one transaction handles. The SQL function {@code bulk_action_applies} decides
+ * which jobs are eligible, and {@link BulkEngine} selects, orders and locks them.
  */
 interface BulkOperation {
 
@@ -37,11 +37,15 @@ interface BulkOperation {
 	enum Effect {
 
 		/**
-		 * Changes live jobs without ending them, in the order of their queue.
+		 * The operation changes unfinished jobs without ending them, as rescheduling
+		 * does. It processes them in queue order.
 		 */
 		MOVES,
 
-		/** Ends live jobs, each before the jobs that it waits for. */
+		/**
+		 * The operation ends unfinished jobs, as cancelling does. It processes each job
+		 * before the jobs that it waits for.
+		 */
 		ENDS,
 
 		/**
@@ -49,7 +53,10 @@ interface BulkOperation {
 		 */
 		DELETES,
 
-		/** Changes dead letters, oldest first, and each after its prerequisites. */
+		/**
+		 * The operation acts on dead letters, as a retry does. It processes the oldest
+		 * first, and each job after its prerequisites.
+		 */
 		RECOVERS,
 
 		/**
@@ -63,8 +70,8 @@ interface BulkOperation {
 		}
 
 		/**
-		 * Whether the operation locks its jobs itself, because only it knows their
-		 * relatives.
+		 * Whether the operation locks its jobs itself, because only it knows which
+		 * related jobs, such as parents and children, must be locked with them.
 		 */
 		boolean locksRelatives() {
 			return this == RECOVERS || this == ERASES;
@@ -101,8 +108,9 @@ interface BulkOperation {
 	 * The result of applying an action to one slice.
 	 *
 	 * @param applied how many jobs of the slice count as applied, including those changed
-	 * earlier together with a relative
-	 * @param changed the number for methods such as {@code purge} to return
+	 * earlier together with a related job, such as their parent
+	 * @param changed the count of changed jobs that API methods such as {@code purge}
+	 * return
 	 * @param askedToStop how many of the applied jobs keep running for now
 	 * @param announcement wakes the workers after the commit
 	 */

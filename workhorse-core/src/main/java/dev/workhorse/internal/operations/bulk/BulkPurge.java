@@ -8,9 +8,9 @@ import dev.workhorse.internal.transaction.Session;
 import dev.workhorse.internal.wakeup.WakeUps;
 
 /**
- * Removes jobs that are not running. A job that a node has claimed ahead, before a
- * handler is free, is removed by that node unless its handler has begun. Such a job does
- * not count as removed here.
+ * Removes jobs that are not running. A node may have prefetched a job, claiming it before
+ * a handler thread is free. That node is asked to remove the job, and does so unless the
+ * handler has begun. Such a job does not count as removed here.
  *
  * @param wakeUps notifies the workers
  */

@@ -10,7 +10,8 @@ import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.transaction.Session;
 
 /**
- * Retries dead letters in place, with the relatives that failed with them.
+ * Retries dead letters under their existing ids, together with related jobs, such as
+ * parents and dependents, that failed with them.
  *
  * @param retries changes the jobs
  */

@@ -2,12 +2,13 @@ package dev.workhorse.internal.operations.bulk;
 
 /**
  * How many jobs a bulk action changes in one transaction. Tests make the slices small, so
- * that few jobs cross their boundaries.
+ * that a few jobs are enough to need several transactions.
  */
 public final class BulkSlices {
 
 	/**
-	 * The slice size outside of tests.
+	 * How many jobs a bulk action changes in one transaction, unless a test sets another
+	 * number.
 	 */
 	public static final int DEFAULT_SIZE = 200;
 

@@ -14,10 +14,11 @@ import dev.workhorse.internal.sql.SqlValues;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The jobs that an erasure handles in one transaction. A job that was replaced since the
- * preview by a request that no longer matches is dropped, and the relatives of its
- * earlier request are erased instead. A removed job stays in the slice, because its id
- * still leads to its relatives.
+ * The jobs whose data a bulk erasure blanks in one transaction. If a newer request has
+ * replaced a job's content since the preview, and no longer matches the erasure's
+ * criteria, the job is left out. The related jobs that its earlier request created, such
+ * as children, are erased instead. A job that was deleted meanwhile stays in the list,
+ * because its related jobs can still be found by its id.
  */
 final class ErasedSlice {
 
@@ -40,8 +41,9 @@ final class ErasedSlice {
 	}
 
 	/**
-	 * Check the jobs against the erasure's criteria again. Return the jobs that still
-	 * match, and the remaining relatives of the others.
+	 * Check again whether the jobs match the criteria of the data erasure. Return the
+	 * jobs that still match. For each other job, return the related jobs, such as
+	 * children, that it created before its content was replaced.
 	 */
 	List<UUID> stillMatching() {
 		List<Changed> changed = this.jdbc.query(CHECK_ERASED_JOBS,
@@ -63,7 +65,8 @@ final class ErasedSlice {
 	}
 
 	/**
-	 * Count the jobs that still existed and matched at the last check.
+	 * Count the jobs that still existed, and still matched the erasure's criteria, when
+	 * {@link #stillMatching} was last called.
 	 */
 	int applied() {
 		return this.jobIds.size() - this.removed;

@@ -24,8 +24,8 @@ final class OpenDeadLetters {
 		.plannedAnew();
 
 	/**
-	 * The page size, in slices. Pages are large, because the query for each page reads
-	 * all matching dead letters.
+	 * How many transactions' worth of dead letters (slices) one query fetches. The number
+	 * is high, because each query reads all matching dead letters.
 	 */
 	private static final int SLICES_PER_PAGE = 250;
 

@@ -10,16 +10,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Work that keeps failing while each failing job is superseded by a newer one. No single
- * job then has many attempts or becomes a dead letter, so the chain is counted as a
- * whole.
+ * Work that keeps failing while each failing job is replaced (superseded) by a newer one.
+ * No single job then has many attempts or becomes a dead letter, so the chain is counted
+ * as a whole.
  *
- * @param schedule the recurring job, or {@code null} if the jobs are superseded through
- * their keys
+ * @param schedule the recurring job, or {@code null} if the jobs are replaced by newer
+ * requests with the same key
  * @param queue the queue of the live jobs
  * @param error the latest error
- * @param keepsFailing whether the failures alone reach the threshold, without counting
- * postponements
+ * @param keepsFailing whether the failures alone are enough to report the chain, without
+ * counting postponements
  */
 public record FailingChain(@Nullable String schedule, String queue, ErrorGroup error, boolean keepsFailing) {
 

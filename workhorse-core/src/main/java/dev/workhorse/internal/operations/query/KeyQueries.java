@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Explains and finds keys for operators.
+ * Lets operators look up which job owns a key, and what the next request with that key
+ * would do.
  */
 public final class KeyQueries {
 
@@ -97,7 +98,8 @@ public final class KeyQueries {
 			return new Forecast("conflict", "conflict");
 		}
 		String repeat = ((mode == KeyMode.THROTTLE) ? EnqueueOutcome.COALESCED : EnqueueOutcome.REPLAYED).label();
-		// An erased job has no content to compare, so no request can conflict with it.
+		// A job whose data was erased has no payload left to compare, so no request can
+		// conflict with it.
 		return new Forecast(repeat, (owner.erased()) ? repeat : "conflict");
 	}
 
@@ -115,8 +117,9 @@ public final class KeyQueries {
 	}
 
 	/**
-	 * Find a key as the enqueue key of a scope, and as the dedupe key of a job type in
-	 * each of the queues.
+	 * Find the jobs that own a key. The key is looked up in two ways: as an idempotency,
+	 * debounce or throttle key in the given scope, and as a dedupe key of the given job
+	 * type in each of the queues.
 	 */
 	public List<LiveKey> find(String scopeOrType, String key, Collection<String> queues) {
 		EnqueueKey scoped = new EnqueueKey(scopeOrType, key);

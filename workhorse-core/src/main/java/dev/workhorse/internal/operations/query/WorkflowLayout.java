@@ -29,8 +29,8 @@ final class WorkflowLayout {
 	private static final int MAX_NODES_PER_STAGE = 8;
 
 	/**
-	 * Consecutive layers with the same states are merged into one stage if there are at
-	 * least this many.
+	 * A layer is the set of jobs at one depth of the graph. Consecutive layers whose jobs
+	 * have the same states are drawn as one stage if there are at least this many.
 	 */
 	private static final int MIN_FOLDED_STEPS = 5;
 
@@ -87,7 +87,8 @@ final class WorkflowLayout {
 		next.forEach(open::remove);
 		while (!next.isEmpty() || !open.isEmpty()) {
 			// If no job is free of incoming edges, the graph has a cycle, so pick any
-			// job. A cycle arises when a job supersedes its own prerequisite.
+			// job. A cycle arises when a newer job replaces the very job that it depends
+			// on.
 			Vertex vertex = (next.isEmpty()) ? open.keySet().iterator().next() : next.remove();
 			open.remove(vertex);
 			for (Vertex follower : followers.getOrDefault(vertex, List.of())) {
@@ -132,8 +133,8 @@ final class WorkflowLayout {
 		return followers;
 	}
 
-	// Merges long runs of layers with the same states into one stage each, and returns
-	// the layers of each stage.
+	// Groups the layers (the jobs at each depth of the graph) into the stages that are
+	// drawn. A long sequence of layers with the same job states becomes a single stage.
 	private static List<List<List<Vertex>>> foldChains(List<List<Vertex>> layers) {
 		List<List<List<Vertex>>> stages = new ArrayList<>();
 		for (int from = 0; from < layers.size();) {
@@ -222,8 +223,9 @@ final class WorkflowLayout {
 	/**
 	 * A node of the drawn graph, into which one or more vertices are merged.
 	 *
-	 * @param stage the index of the node's stage
-	 * @param steps the number of layers in that stage
+	 * @param stage the index of the node's stage, which is its position from the start of
+	 * the workflow
+	 * @param steps how many consecutive levels of jobs (layers) that stage represents
 	 * @param vertices its jobs, in the order of their layers
 	 */
 	record Fold(int stage, int steps, List<Vertex> vertices) {

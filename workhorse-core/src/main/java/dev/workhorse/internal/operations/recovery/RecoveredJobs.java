@@ -34,17 +34,18 @@ final class RecoveredJobs {
 	}
 
 	/**
-	 * Block the jobs that this session has just recovered if they must wait, and block
-	 * their dependents again. Wake the workers after the commit.
+	 * After a retry or redrive, block the affected jobs that still have to wait for
+	 * prerequisites or for their schedule, and block their dependents again. Wake the
+	 * workers after the commit.
 	 * @param queues the queues of the jobs
 	 */
 	void finishRecovery(Session session, List<UUID> jobIds, Collection<String> queues) {
 		SchemaJdbc jdbc = session.jdbc();
 		Set<String> toWake = new HashSet<>(queues);
 		new BlockedDependents(jdbc).blockAgain(jdbc.query(FIND_WAITERS_TO_HOLD, JobIds.of(jobIds), JobIds::read));
-		// Release occurrences here only in Workhorse's own transaction. The release takes
-		// a lock that stops all schedules from firing, and a caller's transaction may be
-		// long.
+		// The runs of recurring jobs are blocked first. Unblock them here only in a
+		// transaction that Workhorse began itself. Unblocking takes a lock that stops all
+		// schedules from firing, and a caller's transaction may be long.
 		if (RecoveredOccurrences.block(jdbc, jobIds) && session.isOwn()) {
 			toWake.addAll(RecoveredOccurrences.releaseInTransaction(jdbc));
 		}

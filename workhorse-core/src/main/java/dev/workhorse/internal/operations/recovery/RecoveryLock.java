@@ -15,10 +15,10 @@ import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Locks dead letters and their relatives, either all of them or none. It never waits for
- * one job while it has another locked, so it needs no lock order. The locks are taken in
- * separate statements, so that later statements see changes that were committed during a
- * wait.
+ * Locks dead letters and their related jobs, such as ancestors, for a retry, redrive or
+ * dismissal: either all of them or none. It never waits for one job while it has another
+ * locked, so it needs no lock order. The locks are taken in separate statements, so that
+ * later statements see changes that were committed during a wait.
  */
 final class RecoveryLock {
 

@@ -6,7 +6,8 @@ import dev.workhorse.operations.RecoveryObstacle;
 
 /**
  * Maps the label that SQL returns to the {@link RecoveryObstacle} that prevents the retry
- * or redrive of one job. Bulk recovery has further labels, but only skips those jobs.
+ * or redrive of one job. Bulk retries and redrives can get further labels. Those need no
+ * mapping, because a bulk action simply skips such jobs.
  */
 final class RecoveryObstacles {
 

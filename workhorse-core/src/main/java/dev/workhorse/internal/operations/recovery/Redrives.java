@@ -142,12 +142,12 @@ public final class Redrives {
 	 * @param deadLetter the job to redrive
 	 * @param job the new job, or the job that the same request created earlier
 	 * @param queue the queue of a new job, otherwise {@code null}
-	 * @param recurs whether a new job is an occurrence
+	 * @param recurs whether a new job is a run of a recurring job
 	 * @param redriveOf the dead letter that {@code job} was created from
 	 * @param wanted whether all preconditions held, so that only a concurrent repeat of
 	 * the request could prevent a new job
-	 * @param newer the job that has superseded the dead letter
-	 * @param obstacle the label of another failed precondition
+	 * @param newer the job that has replaced the dead letter
+	 * @param obstacle the name of any other precondition that prevents the redrive
 	 */
 	private record Answer(UUID deadLetter, @Nullable UUID job, @Nullable String queue, boolean recurs, UUID redriveOf,
 			boolean wanted, @Nullable UUID newer, @Nullable String obstacle) {

@@ -27,9 +27,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Retries dead letters in place, under their existing ids. A dead letter and the
- * relatives that failed with it form a retry group, which is retried in one transaction.
- * The number of statements does not depend on the number of jobs.
+ * Retries dead letters in place, under their existing ids. A dead letter and the related
+ * jobs that failed with it, such as its parent and dependents, form a retry group, which
+ * is retried in one transaction. The number of statements does not depend on the number
+ * of jobs.
  */
 public final class Retries {
 
@@ -75,8 +76,9 @@ public final class Retries {
 	}
 
 	/**
-	 * Lock the given jobs and retry, in their order and with their relatives, those that
-	 * are dead letters and can still be retried.
+	 * Lock the given jobs, and retry those that are dead letters and can still be
+	 * retried, in the given order. Related jobs that failed with them, such as parents
+	 * and dependents, are retried too.
 	 */
 	public Slice retrySlice(Session session, List<UUID> jobIds, Request request) {
 		return RecoveryLock.run(session, jobIds, (lock) -> {
@@ -87,8 +89,9 @@ public final class Retries {
 				List<UUID> relatives = lockGroup(session.jdbc(), lock, open, NO_JOB).stream()
 					.filter((jobId) -> !inOrder.contains(jobId))
 					.toList();
-				// A job that depends on several dead letters can fail again between their
-				// slices. It is retried with each of them, but counted only once.
+				// A job that depends on several dead letters can fail again between the
+				// transactions that retry them. It is retried with each of them, but
+				// counted only once.
 				Set<UUID> counted = (relatives.isEmpty()) ? Set.of()
 						: repeated(states(session.jdbc(), relatives, request, true));
 				inOrder.addAll(relatives);
@@ -127,8 +130,9 @@ public final class Retries {
 		return jdbc.query(FIND_RETRY_GROUP, JobIds.of(jobIds).addValue("named_id", namedId), JobIds::read);
 	}
 
-	// Finds and locks the retry group until it stops growing. It is then complete,
-	// because a failure cannot spread past a locked job.
+	// Finds and locks the jobs that must be retried together, and repeats until no new
+	// job turns up. The list is then complete, because a failure cannot spread to further
+	// jobs through a job that is locked.
 	private static List<UUID> lockGroup(SchemaJdbc jdbc, RecoveryLock lock, List<UUID> jobIds, UUID namedId) {
 		List<UUID> group = group(jdbc, jobIds, namedId);
 		while (lock.add(group)) {
@@ -164,7 +168,7 @@ public final class Retries {
 	 * The outcome of a retry of several jobs.
 	 *
 	 * @param retried the jobs that this request has now retried for the first time,
-	 * including relatives
+	 * including related jobs such as parents and dependents
 	 * @param repeated the given jobs that this request had retried before
 	 */
 	public record Slice(List<UUID> retried, Set<UUID> repeated) {

@@ -48,8 +48,8 @@ public final class JobSpans {
 		MapSqlParameterSource values = new MapSqlParameterSource("id", jobId).addValue("max_rows", MAX_ROWS + 1)
 			.addValue("max_children", maxChildren + 1)
 			.addValue("max_related", MAX_RELATED);
-		// Read the steps first, so that the moments read afterwards include the claim in
-		// which each step ran.
+		// Read the steps before the job's state changes (moments). The state changes then
+		// include the claim in which each of those steps ran.
 		List<Span> steps = transaction.queryMany(LIST_STEP_TIMES, values, JobSpans::step);
 		List<Moment> moments = transaction.queryMany(LIST_JOB_MOMENTS, values, Moment::read);
 		if (moments.size() < 2) {
@@ -78,8 +78,9 @@ public final class JobSpans {
 	}
 
 	/**
-	 * Give each step a start time: the end of the previous step or the start of the
-	 * step's run, whichever is later. A step without a known run keeps its time.
+	 * Give each step a start time: the end of the previous step, or the start of the
+	 * handler call in which the step ran, whichever is later. If that call is unknown,
+	 * the step is left unchanged.
 	 */
 	private static List<Span> withStarts(List<Span> steps, List<Span> phases) {
 		NavigableMap<Instant, Span> runs = new TreeMap<>();

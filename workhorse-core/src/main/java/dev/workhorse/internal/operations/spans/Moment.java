@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param attempt the attempt that ended here
  * @param name the step that starts waiting here
  * @param startedAt the start of the claim that ended here
- * @param fencedAt the fence of that claim, as a time
+ * @param fencedAt the fencing token of that claim, read as a time
  * @param dueAt when the wait that begins here ends
  * @param open whether that wait has no end yet
  * @param postponedSince the time of the first of the postponements that this row

@@ -8,20 +8,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills in the start time and attempt number of each {@link Moment}, where they can be
- * derived from a fence or from another row.
+ * Fills in the missing start time and attempt number of each {@link Moment} (a state
+ * change of a job). They are derived from a neighboring moment, or from the claim's
+ * fencing token (fence), which is the time of the claim in microseconds.
  */
 final class Moments {
 
 	/**
-	 * After an operator's retry, a job's fences can be this far ahead of the clock, so
-	 * they do not show the time of a claim.
+	 * How far a job's fencing tokens (fences) can be ahead of the clock after an
+	 * operator's retry. A fence is normally the time of its claim, but within this margin
+	 * after the retry it cannot be used as that time.
 	 */
 	private static final Duration RETRY_MARGIN = Duration.ofMillis(101);
 
 	/**
-	 * How far a fence may exceed the time of its claim. A fence is the claim time in
-	 * microseconds, plus one for each further claim in the same microsecond.
+	 * How far a claim's fencing token (fence), read as a time, may be later than the
+	 * claim. The token is the claim time in microseconds, plus one for each further claim
+	 * in the same microsecond.
 	 */
 	private static final Duration FENCE_DRIFT = Duration.ofMillis(1);
 
@@ -50,9 +53,10 @@ final class Moments {
 		return moments;
 	}
 
-	// Whether the next moment carries the start time of the attempt that this event
-	// ended. A job's last attempt has both an event and an outcome, and an operator's
-	// retry keeps the outcome's start time.
+	// Whether two consecutive rows describe the end of the same attempt, so that the
+	// start time in the second row belongs to the first. A job's last attempt is recorded
+	// twice: as an event, and as the job's outcome. If an operator has retried the job,
+	// the "retried" row has the start time of that outcome.
 	private static boolean hasStartOf(Moment event, Moment next) {
 		if (next.is("retried") || next.is("failed")) {
 			return event.is("attempt-failed");
@@ -61,9 +65,10 @@ final class Moments {
 				&& (event.is("lease-expired") || (event.is("attempt-failed") && event.dueAt() == null));
 	}
 
-	// Uses the fence as the start time only if that time is plausible. The earliest
-	// releases used counters as fences, and a wait that was suspended again has the fence
-	// of a later claim.
+	// Returns when the attempt started, or null if that is unknown. Without a stored
+	// start time, the claim's fencing token (fence) is read as a time, if that time is
+	// plausible. It may not be: the earliest releases used counters as fences, and a wait
+	// that was suspended again has the fence of a later claim.
 	private static @Nullable Instant start(Moment moment, Instant fencesMatchClockFrom) {
 		Instant fence = moment.fencedAt();
 		if (moment.startedAt() != null || fence == null) {
@@ -75,8 +80,9 @@ final class Moments {
 		return (fence.isAfter(moment.at())) ? moment.at() : fence;
 	}
 
-	// Gives each suspension the number of the next attempt that ended, because a
-	// suspended attempt resumes under the same number.
+	// Fills in the attempt number where a job was suspended for a wait. It is the number
+	// of the next attempt that ended, because a suspended attempt resumes under the same
+	// number.
 	private static void numberSuspensions(List<Moment> moments) {
 		Integer attempt = null;
 		for (int i = moments.size() - 1; i >= 0; i--) {

@@ -9,9 +9,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Divides the life of a job into consecutive spans. Each moment determines what the job
- * waits for next. From the end of that wait to the next claim, the job is queued. If
- * either time is not stored, the span's kind is unknown.
+ * Divides the life of a job into consecutive time spans, such as scheduled, queued and
+ * running. Each state change ({@link Moment}) determines what the job waits for next.
+ * From the end of that wait to the next claim, the job is queued. If either time is not
+ * stored, the span's kind is unknown.
  */
 final class Phases {
 
@@ -39,10 +40,10 @@ final class Phases {
 
 	/**
 	 * Compute the consecutive spans of a job.
-	 * @param moments the job's moments, with its acceptance first and its outcome or
-	 * present state last
+	 * @param moments the job's state changes, with its acceptance first and its outcome
+	 * or present state last
 	 * @param steps the times at which the job stored steps
-	 * @param capped whether earlier moments are missing
+	 * @param capped whether earlier state changes are missing
 	 */
 	static List<Span> of(List<Moment> moments, NavigableSet<Instant> steps, boolean capped) {
 		Phases phases = new Phases(moments, steps);
@@ -136,9 +137,10 @@ final class Phases {
 		for (Wait wait : this.waits) {
 			Instant until = wait.until();
 			boolean outlasts = wait.open() || (until != null && until.isAfter(limit));
-			// If a job ran before its wait ended, the due time was changed later, so the
-			// wait's real end is unknown. The exception is a suspended job, which is
-			// claimed early to fail at its deadline.
+			// If a job ran before its wait ended, the due time must have been changed
+			// later, so the wait's real end is unknown. The exception is a suspended job:
+			// it can be claimed during its wait, so that it can be failed when its
+			// deadline passes.
 			if (outlasts && (!ran || wait.isSuspension())) {
 				add(wait.kind(), wait.name(), limit);
 			}
@@ -153,9 +155,10 @@ final class Phases {
 	}
 
 	/**
-	 * Return the kind of the span from the cursor to a claim. It is "queued", or unknown
-	 * if it may contain runs that left no row: summarized postponements, or suspensions
-	 * that a retry or an erasure removed.
+	 * Return the kind of the span from the end of the previous span to the given time.
+	 * Normally it is "queued". It is unknown if the handler may have run in that time
+	 * without leaving a row: repeated postponements share one row, and an operator's
+	 * retry or an erasure of the job's data removes the rows of suspensions.
 	 */
 	private String queued(Instant until) {
 		Instant step = this.steps.higher(this.cursor);
@@ -165,7 +168,9 @@ final class Phases {
 	}
 
 	// Whether the job may have been postponed in the span that ends at the given time.
-	// Storing a step resets postponedSince, so there may be earlier postponements.
+	// postponedSince is the time of the first postponement in a series. It is reset when
+	// the handler stores a step, so after a step there may also be postponements before
+	// that time.
 	private boolean mayHavePostponed(Moment moment, Instant until) {
 		Instant since = moment.postponedSince();
 		return since != null && !until.isAfter(moment.at())
@@ -219,7 +224,8 @@ final class Phases {
 	}
 
 	/**
-	 * A wait of the job that has no span yet.
+	 * A period in which the job waits, and which has not been added to the resulting
+	 * spans yet.
 	 *
 	 * @param kind the kind of its span
 	 * @param name the step

@@ -3,8 +3,8 @@
  * purposes.
  * <p>
  * Failures and postponements add their times to the event that they write anyway, and a
- * suspension's fence is the time of its claim. So a successful attempt needs no extra
- * write.
+ * suspension already stores the claim's fencing token, which is the time of the claim. So
+ * a successful attempt needs no extra write.
  */
 @NullMarked
 package dev.workhorse.internal.operations.spans;

@@ -1,4 +1,5 @@
--- Returns the longest batch linger for each queue of a live node that has a batch handler with a linger.
+-- Returns, for each queue of a live node, the longest time that one of the node's batch handlers may wait for its batch
+-- to fill up (the linger). Queues without such a handler are left out.
 -- Locks: none.
 -- Indexes: none; it scans worker, which is small.
 select served.queue, max(cast(handler.value ->> 'lingerMs' as bigint)) as linger_ms

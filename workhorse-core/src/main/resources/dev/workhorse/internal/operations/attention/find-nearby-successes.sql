@@ -1,5 +1,6 @@
--- Returns a row if :successes jobs of a type have succeeded since :since, among the :max_scanned jobs that were
--- accepted before a given one, and as many after it. Ids are ordered by time. No index has the outcomes of one type.
+-- Returns a row if at least :successes jobs of a type have succeeded since :since. No index lists outcomes by type, so
+-- it looks only at the :max_scanned jobs accepted just before the job :job_id, and as many just after it. It finds
+-- those by id, because ids are ordered by time.
 -- Locks: none.
 -- Indexes: job_pk, job_outcome_pk.
 select true

@@ -1,5 +1,5 @@
--- Checks which kinds of issue are possible at all, so that a quiet store needs no further statement. It reads one row
--- for each kind, and scans the running jobs and the schedules.
+-- Checks cheaply which kinds of issue for operators, such as dead letters or late queues, are possible at all. If none
+-- is, no further statement is needed. It reads one row for each kind, and scans the running jobs and the schedules.
 -- Locks: none.
 -- Indexes: job_outcome_pending_idx, job_run_setback_idx, job_run_ready_idx, job_run_scheduled_idx, job_run_running_idx,
 -- event_pending_idx, follow_up_noted_idx, link_notice_noted_idx, job_waiter_check_idx, job_outcome_finished_idx.

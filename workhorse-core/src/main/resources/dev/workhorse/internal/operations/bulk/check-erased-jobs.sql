@@ -1,9 +1,9 @@
--- Finds the jobs of a bulk erasure that changed between its preview and its execution. Lists those of the given jobs
--- that were removed, or were replaced by a newer request. A replaced job is erased only if it still matches the
--- returned criteria, which are null if an older release prepared the erasure.
--- heirs lists related jobs and events, such as children, that the previewed request created before it was replaced. If
--- the job was replaced more than once, relatives created after the preview are left out, because they may belong to
--- another request.
+-- For a bulk erasure, which blanks the data of jobs, finds the jobs that changed between its preview and its execution.
+-- Lists those of the given jobs that were removed, or were replaced by a newer request. A replaced job is erased only
+-- if it still matches the returned criteria, which are null if an older release prepared the erasure.
+-- The column heirs lists related jobs and events, such as children, that the previewed request created before it was
+-- replaced. If the job was replaced more than once, relatives created after the preview are left out, because they may
+-- belong to another request.
 -- Locks: none.
 -- Indexes: bulk_action_pk, bulk_action_job_id_idx, job_pk, event_pk, job_origin_pk.
 select given.id, job.id is null as removed, action.criteria, array(

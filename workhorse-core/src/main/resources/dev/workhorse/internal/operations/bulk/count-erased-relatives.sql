@@ -1,8 +1,9 @@
--- For the preview of a bulk erasure, counts the related jobs that will be erased although they were not selected, and
--- stores that number in the action. Returns:
+-- For the preview of a bulk erasure, which blanks the data of jobs, counts the related jobs, such as children, that
+-- will be erased although they were not selected, and stores that number in the action. Returns:
 -- - the action;
 -- - up to :max_types job types of those related jobs, and the id of the oldest;
--- - lookalikes: how many jobs of the work list :unselected_id will not be erased, with up to :max_names of their ids;
+-- - lookalikes: how many jobs the search found that do not match exactly (stored under :unselected_id) and will not be
+--   erased, with up to :max_names of their ids;
 -- - the names of up to :max_names recurring jobs that created any of the erased jobs.
 -- Locks: the action.
 -- Indexes: bulk_action_pk, bulk_action_job_pk, recurring_job_pk and those of find-family.sql.

@@ -1,4 +1,5 @@
--- Finds the jobs that a bulk erasure must add because they descend from a matching job that was removed or replaced.
+-- Finds the jobs whose data a bulk erasure must also blank, because they descend from a matching job that was removed
+-- or replaced.
 -- :origin_ids and :marks identify the job_origin rows that matched the erasure's criteria. Returns the jobs to which
 -- those rows point (heir_id), except those that the erasure :id already covers. If a row points to an event that has
 -- jobs, these jobs are returned instead of the event.

@@ -1,6 +1,6 @@
--- For the preview of a bulk erasure, lists up to :max_keys keys that will stay reserved by the erased jobs. Idempotency
--- keys come last, because each identifies a single request, while a key of another mode may be shared by the requests
--- of several people.
+-- For the preview of a bulk erasure, which blanks the data of jobs but keeps their rows, lists up to :max_keys keys
+-- that will stay reserved by the erased jobs. Idempotency keys come last, because each identifies a single request,
+-- while a key of another mode may be shared by the requests of several people.
 -- Locks: none.
 -- Indexes: bulk_action_job_pk and those of find-family.sql.
 with recursive

@@ -1,4 +1,4 @@
--- Stores the search criteria by which the jobs of a bulk erasure were selected, so that a job that a newer request
+-- Stores the search criteria by which jobs were selected to have their data erased, so that a job that a newer request
 -- replaces can be checked against them again. Also resets the stored replacement counts to 0, which forces that check
 -- for every job that was ever replaced. The replacement may have happened after the search but before the job was added
 -- to the action.

@@ -1,8 +1,8 @@
 -- Releases the key of a job on behalf of an operator, so that the next request with that key is accepted as a new job.
 -- Finds the job by :id or by :key_hash, and records the actor and the reason. Returns no row if the job owns no key.
--- A live or failed job keeps the key's hash, and the key only expires, so that the next request is recorded as the
--- job's successor. Its key_mode gets the prefix "released-", so that no request replaces, follows or supersedes the
--- job. A failed job with a dedupe or debounce key does not need that prefix.
+-- A live or failed job keeps the key's hash, and the key only expires, so that the next request's job is recorded as
+-- having taken over its work. Its key_mode gets the prefix "released-", so that no request changes the job, ends it, or
+-- is queued to run after it. A failed job with a dedupe or debounce key does not need that prefix.
 -- Locks: the job.
 -- Indexes: job_pk, job_key_hash_uq, job_outcome_pk, job_run_pk.
 with moment as materialized (

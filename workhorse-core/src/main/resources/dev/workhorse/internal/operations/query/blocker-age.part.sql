@@ -1,5 +1,6 @@
 -- A scalar subquery for the age, in transaction ids, from which a snapshot counts as blocking vacuum. It is the age of
--- an activity row that was written at least five minutes ago, which converts five minutes into transaction ids.
+-- a row in the activity table that was written at least five minutes ago, and so about the number of transaction ids
+-- used since then.
 (
   select age(activity.xmin)
   from workhorse.activity

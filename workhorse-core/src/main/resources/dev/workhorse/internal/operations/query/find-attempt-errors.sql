@@ -1,6 +1,6 @@
--- Lists the attempts of a job that failed, lost their lease, were released or were superseded, oldest first. Operators
--- can retry a job any number of times, so the size is limited: only the latest :max_bytes of messages and stack traces
--- are returned in full, and older ones are shortened.
+-- Lists the attempts of a job that failed, lost their lease, were given back by their node, or ended because a newer
+-- job replaced the job, oldest first. Operators can retry a job any number of times, so the size is limited: only the
+-- latest :max_bytes of messages and stack traces are returned in full, and older ones are shortened.
 -- Locks: none.
 -- Index: job_event_pk.
 select

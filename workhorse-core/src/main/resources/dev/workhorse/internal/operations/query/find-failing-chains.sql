@@ -1,7 +1,7 @@
--- Finds work that keeps failing without ever becoming a dead letter, because each failing job is superseded by a newer
--- one. Follows each chain from a live job back through up to ten jobs that it superseded, and reports the chains with
--- at least :min_setbacks failed or postponed attempts in total. Returns one row with the latest error per recurring
--- job, and otherwise per queue and job type.
+-- Finds work that keeps failing without ever becoming a dead letter, because each failing job is replaced (superseded)
+-- by a newer one. Follows each chain from a live job back through up to ten jobs that it superseded, and reports the
+-- chains with at least :min_setbacks failed or postponed attempts in total. Returns one row with the latest error per
+-- recurring job, and otherwise per queue and job type.
 -- The chains start at the last jobs of unsuccessful recurring jobs, and at the successors of the latest 50 jobs that
 -- were superseded after a failure in the last hour. The search for those 50 stops after 5,000 superseded jobs, or after
 -- 200 that had started.

@@ -1,6 +1,7 @@
 -- Finds the latest error in each of the given paused queues, to show why the queue may have been paused. It searches in
 -- this order:
--- - the jobs that the pause refers to: the job whose handler requested the pause, and the circuit breaker's probes;
+-- - the jobs that the pause refers to: the job whose handler requested the pause, and the trial jobs that the circuit
+--   breaker has let through;
 -- - if none of those has an error, the first :max_scanned retrying jobs. For the latest :max_pauses such queues, it
 --   also searches the :max_letters dead letters just before the pause began, up to an hour back, and as many just
 --   after.

@@ -1,6 +1,7 @@
 -- A subquery for the id of the job_event row with a job's last failure or postponement, and for whether the job is a
 -- dead letter. Expects candidate (job_id).
--- Returns no row unless the job is still retrying, or is a dead letter that was neither dismissed nor erased.
+-- Returns no row unless the job is still retrying, or is a dead letter that was not dismissed and whose data was not
+-- erased.
 -- Indexes: job_event_pk, job_outcome_pk, job_run_pk.
 select last.id as event_id, outcome.open is not null as dead_letter
 from (

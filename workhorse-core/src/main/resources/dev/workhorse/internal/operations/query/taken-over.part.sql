@@ -1,8 +1,9 @@
 -- A subquery for the ids of the dead letters whose work a redrive or a newer job has taken over. Expects letter (id,
 -- parent_id, redrive_of, newer_id).
--- The function successor decides this, but it is slow. A job that was not taken over directly, and is not a redrive,
--- has the same successor as its parent. So such jobs are grouped by parent, and the function is called once per parent,
--- and not at all for jobs without a parent. "offset 0" keeps the planner from calling it before the grouping.
+-- The function successor returns the job that has taken over, but it is slow. A job that was not taken over directly,
+-- and is not a redrive, has the same successor as its parent. So such jobs are grouped by parent, and the function is
+-- called once per parent, and not at all for jobs without a parent. "offset 0" keeps the planner from calling it before
+-- the grouping.
 select unnest(alike.ids)
 from (
   select

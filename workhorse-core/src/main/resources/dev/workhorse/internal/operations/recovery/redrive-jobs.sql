@@ -3,7 +3,7 @@
 -- the given order.
 -- No job is created if the same request has already redriven the dead letter, or if another job has taken over its key
 -- or the work of a failed ancestor. With :in_bulk, dead letters that were already redriven or dismissed are skipped
--- too. For a superseded job, the statement only returns its successor.
+-- too. For a job that a newer job has replaced, the statement only returns that newer job.
 -- Locks: the caller has locked the jobs and their ancestors. Waits for an open transaction with the same request.
 -- Indexes: job_pk, job_outcome_pk, job_redrive_request_uq, job_event_pk, job_failure_pk.
 with moment as materialized (

@@ -3,7 +3,8 @@
 -- - started_at: when the attempt that ends at this row was claimed;
 -- - due_at: when the wait that begins at this row ends, or null if that is not stored;
 -- - open: whether that wait has no end yet.
--- A suspension stores no start time, but its fence is the time of the claim in microseconds (see claim.part.sql).
+-- A suspension stores no start time, but its fencing token (fence) is the time of the claim in microseconds (see
+-- claim.part.sql).
 -- Finding the end of a wait for children or prerequisites takes one lookup per job, so it is done for at most
 -- :max_related of each.
 -- Locks: none.
