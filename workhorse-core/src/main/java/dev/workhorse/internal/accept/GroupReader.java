@@ -96,7 +96,7 @@ final class GroupReader {
 					"without after and afterEnd (give those to the members, or to a job after the group)",
 					"a dependent job");
 		}
-		JobRequest request = read("callback", callback, (options) -> options.withMembers(members));
+		JobRequest request = read("callback", callback, (options) -> options.withGroupMembersDigest(members));
 		if (request.key() != null && this.byKey.containsKey(request.key().digest())) {
 			throw new InvalidRequestException("callback.key", "different from the keys of the members",
 					request.key().toString());

@@ -59,8 +59,8 @@ record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, 
 				jobId, null);
 	}
 
-	RequestKey untagged() {
-		return new RequestKey(this.digest.untagged(), this.mode, this.key, this.timing, this.followUp);
+	RequestKey withoutSecretTag() {
+		return new RequestKey(this.digest.withoutSecretTag(), this.mode, this.key, this.timing, this.followUp);
 	}
 
 	/**

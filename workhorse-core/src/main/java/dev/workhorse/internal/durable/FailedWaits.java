@@ -52,7 +52,7 @@ public final class FailedWaits {
 		boolean failedAtChild = false;
 		for (int i = 0; i < this.failures.size(); i++) {
 			Failure failure = this.failures.get(i);
-			boolean rethrown = Causes.include(error, failure.exception());
+			boolean rethrown = Causes.isOrWraps(error, failure.exception());
 			if (i < this.passed && !rethrown) {
 				failure.steps().forEach(caught::add);
 				continue;

@@ -32,7 +32,7 @@ public final class Rollbacks {
 	/**
 	 * Whether an error only says that an earlier statement has aborted the transaction.
 	 */
-	public static boolean foundTransactionAborted(Throwable error) {
+	public static boolean isCausedByAbortedTransaction(Throwable error) {
 		return Causes.of(error)
 			.stream()
 			.anyMatch((cause) -> cause instanceof SQLException sql && IN_FAILED_TRANSACTION.equals(sql.getSQLState()));
@@ -42,8 +42,8 @@ public final class Rollbacks {
 	 * Whether an error only says that an earlier failure has aborted the transaction or
 	 * made it rollback-only.
 	 */
-	public static boolean isConsequence(Throwable error) {
-		return foundTransactionAborted(error)
+	public static boolean isCausedByEarlierFailure(Throwable error) {
+		return isCausedByAbortedTransaction(error)
 				|| Causes.of(error).stream().anyMatch(UnexpectedRollbackException.class::isInstance);
 	}
 

@@ -19,15 +19,15 @@ final class ErrorCounts {
 	 * The max number of error classes that are counted by name. Must match the limit in
 	 * {@code sum_errors.sql}.
 	 */
-	static final int MAX_NAMES = 10;
+	static final int MAX_ERROR_NAMES = 10;
 
-	private static final String OTHERS = "";
+	private static final String OTHER_ERRORS_KEY = "";
 
 	private final Map<String, Long> counts = new HashMap<>();
 
 	void count(String error) {
-		boolean fits = this.counts.size() < MAX_NAMES || this.counts.containsKey(error);
-		this.counts.merge((fits) ? error : OTHERS, 1L, Long::sum);
+		boolean fits = this.counts.size() < MAX_ERROR_NAMES || this.counts.containsKey(error);
+		this.counts.merge((fits) ? error : OTHER_ERRORS_KEY, 1L, Long::sum);
 	}
 
 	void add(ErrorCounts other) {
@@ -55,9 +55,9 @@ final class ErrorCounts {
 		Map<String, Long> frequent = new LinkedHashMap<>();
 		this.counts.entrySet()
 			.stream()
-			.filter((error) -> !error.getKey().equals(OTHERS))
+			.filter((error) -> !error.getKey().equals(OTHER_ERRORS_KEY))
 			.sorted(Map.Entry.<String, Long>comparingByValue().reversed().thenComparing(Map.Entry.comparingByKey()))
-			.limit(MAX_NAMES)
+			.limit(MAX_ERROR_NAMES)
 			.forEach((error) -> frequent.put(error.getKey(), error.getValue()));
 		return Collections.unmodifiableMap(frequent);
 	}

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Histogram {
 
-	private static final int DIGITS = 12;
+	private static final int DIGITS_PER_BUCKET = 12;
 
 	private static final int BUCKETS_PER_DOUBLING = 4;
 
@@ -28,10 +28,10 @@ final class Histogram {
 
 	static Histogram parse(String digits) {
 		Histogram histogram = new Histogram();
-		histogram.counts = new long[(digits.length() + DIGITS - 1) / DIGITS];
+		histogram.counts = new long[(digits.length() + DIGITS_PER_BUCKET - 1) / DIGITS_PER_BUCKET];
 		for (int bucket = 0; bucket < histogram.counts.length; bucket++) {
-			int end = digits.length() - bucket * DIGITS;
-			histogram.counts[bucket] = Long.parseLong(digits, Math.max(0, end - DIGITS), end, 10);
+			int end = digits.length() - bucket * DIGITS_PER_BUCKET;
+			histogram.counts[bucket] = Long.parseLong(digits, Math.max(0, end - DIGITS_PER_BUCKET), end, 10);
 		}
 		return histogram;
 	}
@@ -40,7 +40,7 @@ final class Histogram {
 		StringBuilder digits = new StringBuilder("0");
 		for (int bucket = this.counts.length - 1; bucket >= 0; bucket--) {
 			String count = Long.toString(this.counts[bucket]);
-			digits.append("0".repeat(DIGITS - count.length())).append(count);
+			digits.append("0".repeat(DIGITS_PER_BUCKET - count.length())).append(count);
 		}
 		return digits.toString();
 	}

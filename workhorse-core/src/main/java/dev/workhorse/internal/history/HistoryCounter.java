@@ -20,12 +20,12 @@ public final class HistoryCounter implements AttemptFailureListener {
 
 	/**
 	 * The max number of job types that are counted by name. Further types are counted
-	 * together as {@link #UNNAMED}.
+	 * together as {@link #OTHER_TYPES_KEY}.
 	 */
 	static final int MAX_TYPES = 1_000;
 
 	/** Stands for all types beyond {@link #MAX_TYPES}. No real job has this type. */
-	static final String UNNAMED = "";
+	static final String OTHER_TYPES_KEY = "";
 
 	/** A tally is read and changed only under the map's lock for its type. */
 	private final Map<String, Tally> tallies = new ConcurrentHashMap<>();
@@ -103,19 +103,19 @@ public final class HistoryCounter implements AttemptFailureListener {
 	}
 
 	private void count(String type, Consumer<Tally> change) {
-		this.tallies.compute(nameOf(type), (name, found) -> {
+		this.tallies.compute(keyForType(type), (name, found) -> {
 			Tally tally = (found != null) ? found : new Tally();
 			change.accept(tally);
 			return tally;
 		});
 	}
 
-	private String nameOf(String type) {
+	private String keyForType(String type) {
 		if (this.namedTypes.contains(type)) {
 			return type;
 		}
 		if (this.namedTypes.size() >= MAX_TYPES) {
-			return UNNAMED;
+			return OTHER_TYPES_KEY;
 		}
 		this.namedTypes.add(type);
 		return type;

@@ -17,13 +17,13 @@ public final class HistoryRetention {
 	 * The age at which a per-minute row of statistics is merged into the row for its
 	 * hour.
 	 */
-	public static final Duration MINUTES = Period.MINUTES_KEPT;
+	public static final Duration MINUTE_ROW_RETENTION = Period.MINUTE_ROW_RETENTION;
 
 	/**
 	 * The age at which an hourly row of statistics is deleted, counted from the start of
 	 * its hour.
 	 */
-	public static final Duration HOURS = Period.KEPT.plusHours(1);
+	public static final Duration HOUR_ROW_RETENTION = Period.RETENTION.plusHours(1);
 
 	private static final SqlStatement FOLD_MINUTES = SqlStatement.load(HistoryRetention.class, "fold-minutes.sql");
 
@@ -37,10 +37,10 @@ public final class HistoryRetention {
 	 * old hourly rows. Only one node may call this method at a time.
 	 * @return the number of rows in the larger batch
 	 */
-	public static int shrink(SchemaJdbc jdbc, int maxRows) {
+	public static int mergeAndDeleteOldRows(SchemaJdbc jdbc, int maxRows) {
 		MapSqlParameterSource values = new MapSqlParameterSource("max_rows", maxRows)
-			.addValue("minutes_kept_ms", MINUTES.toMillis())
-			.addValue("kept_ms", HOURS.toMillis());
+			.addValue("minutes_kept_ms", MINUTE_ROW_RETENTION.toMillis())
+			.addValue("kept_ms", HOUR_ROW_RETENTION.toMillis());
 		int folded = jdbc.queryOne(FOLD_MINUTES, values, (row, index) -> row.getInt("folded"));
 		return Math.max(folded, jdbc.update(REMOVE_HOURS, values));
 	}

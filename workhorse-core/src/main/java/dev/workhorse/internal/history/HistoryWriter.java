@@ -20,17 +20,17 @@ public final class HistoryWriter {
 
 	private static final SqlStatement ADD_HISTORY = SqlStatement.load(HistoryWriter.class, "add-history.sql");
 
-	private static final long HOUR = Duration.ofHours(1).toNanos();
+	private static final long HOUR_NANOS = Duration.ofHours(1).toNanos();
 
 	private final SchemaJdbc jdbc;
 
 	private final HistoryCounter counter;
 
-	private Map<String, Tally> unstored = Map.of();
+	private Map<String, Tally> unstoredTallies = Map.of();
 
-	private long takenAt;
+	private long talliesTakenAt;
 
-	private long forgotTypesAt = NodeClock.nanos();
+	private long typeNamesResetAt = NodeClock.nanos();
 
 	public HistoryWriter(SchemaJdbc jdbc, HistoryCounter counter) {
 		this.jdbc = jdbc;
@@ -42,24 +42,24 @@ public final class HistoryWriter {
 	 * again, and still adds them to the minute in which they were collected.
 	 */
 	public synchronized void store() {
-		storeTaken();
-		this.unstored = this.counter.take();
-		this.takenAt = NodeClock.nanos();
-		if (this.takenAt - this.forgotTypesAt >= HOUR) {
-			this.forgotTypesAt = this.takenAt;
+		storePendingTallies();
+		this.unstoredTallies = this.counter.take();
+		this.talliesTakenAt = NodeClock.nanos();
+		if (this.talliesTakenAt - this.typeNamesResetAt >= HOUR_NANOS) {
+			this.typeNamesResetAt = this.talliesTakenAt;
 			this.counter.forgetTypes();
 		}
-		storeTaken();
+		storePendingTallies();
 	}
 
-	private void storeTaken() {
-		if (this.unstored.isEmpty()) {
+	private void storePendingTallies() {
+		if (this.unstoredTallies.isEmpty()) {
 			return;
 		}
-		Collection<Tally> tallies = this.unstored.values();
+		Collection<Tally> tallies = this.unstoredTallies.values();
 		this.jdbc.update(ADD_HISTORY,
-				new MapSqlParameterSource("age_ms", Duration.ofNanos(NodeClock.nanos() - this.takenAt).toMillis())
-					.addValue("types", SqlArrays.text(this.unstored.keySet()))
+				new MapSqlParameterSource("age_ms", Duration.ofNanos(NodeClock.nanos() - this.talliesTakenAt).toMillis())
+					.addValue("types", SqlArrays.text(this.unstoredTallies.keySet()))
 					.addValue("accepted", SqlArrays.of("bigint", tallies, Tally::accepted))
 					.addValue("repeated", SqlArrays.of("bigint", tallies, Tally::repeated))
 					.addValue("succeeded", SqlArrays.of("bigint", tallies, Tally::succeeded))
@@ -71,7 +71,7 @@ public final class HistoryWriter {
 					.addValue("runs", SqlArrays.of("text", tallies, (tally) -> tally.runs.digits()))
 					.addValue("errors",
 							DisplayText.array(tallies.stream().map((tally) -> tally.errors.toJson()).toList())));
-		this.unstored = Map.of();
+		this.unstoredTallies = Map.of();
 	}
 
 }

@@ -14,18 +14,18 @@ import java.time.temporal.ChronoUnit;
 record Period(Instant from, Instant until, Duration step) {
 
 	/** How long the statistics per job type are kept. */
-	static final Duration KEPT = Duration.ofDays(8);
+	static final Duration RETENTION = Duration.ofDays(8);
 
 	/**
 	 * How long per-minute statistics are kept before they are merged into hourly ones.
 	 * This is a little longer than the last hour, for which reports use them.
 	 */
-	static final Duration MINUTES_KEPT = Duration.ofMinutes(65);
+	static final Duration MINUTE_ROW_RETENTION = Duration.ofMinutes(65);
 
 	static Period covering(Instant from, Instant until, Instant now) {
 		Instant firstMinute = now.truncatedTo(ChronoUnit.MINUTES).minus(1, ChronoUnit.HOURS);
 		ChronoUnit unit = (from.isBefore(firstMinute)) ? ChronoUnit.HOURS : ChronoUnit.MINUTES;
-		Instant oldest = now.minus(KEPT).truncatedTo(ChronoUnit.HOURS);
+		Instant oldest = now.minus(RETENTION).truncatedTo(ChronoUnit.HOURS);
 		Instant newest = now.truncatedTo(unit).plus(1, unit);
 		Instant end = until.minusNanos(1).truncatedTo(unit).plus(1, unit);
 		return new Period(clamp(from.truncatedTo(unit), oldest, newest), clamp(end, oldest, newest),

@@ -19,7 +19,7 @@ final class BatchSize {
 
 	private long characters;
 
-	private int measured;
+	private int measuredPayloads;
 
 	private long bytes;
 
@@ -31,13 +31,13 @@ final class BatchSize {
 		if (this.characters * MAX_BYTES_PER_CHAR <= HeapShare.CALL || this.payloads.size() == 1) {
 			return;
 		}
-		while (this.measured < this.payloads.size()) {
-			this.bytes += BoundedJson.utf8Length(this.payloads.get(this.measured++));
+		while (this.measuredPayloads < this.payloads.size()) {
+			this.bytes += BoundedJson.utf8Length(this.payloads.get(this.measuredPayloads++));
 		}
 		if (this.bytes > HeapShare.CALL) {
 			throw new InvalidRequestException("requests",
 					"split into batches of at most %,d bytes of payloads on this heap".formatted(HeapShare.CALL),
-					"%,d bytes in the first %,d".formatted(this.bytes, this.measured));
+					"%,d bytes in the first %,d".formatted(this.bytes, this.measuredPayloads));
 		}
 	}
 

@@ -39,7 +39,7 @@ final class AtRiskFields {
 	 * The fields that lead to a nested object with a field that may be lost in a JSON
 	 * round trip.
 	 */
-	private final Set<Field> fieldsOnPath = ConcurrentHashMap.newKeySet();
+	private final Set<Field> fieldsLeadingToAtRiskFields = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * The fields that may be lost in a JSON round trip, and that have not yet been seen
@@ -47,7 +47,7 @@ final class AtRiskFields {
 	 */
 	private final Set<Field> watched = ConcurrentHashMap.newKeySet();
 
-	private final Map<Field, Integer> firstValues = new ConcurrentHashMap<>();
+	private final Map<Field, Integer> firstValueHashes = new ConcurrentHashMap<>();
 
 	/**
 	 * Find the fields that may be lost in a JSON round trip, from the declared types.
@@ -58,14 +58,14 @@ final class AtRiskFields {
 		Set<Class<?>> explored = new HashSet<>();
 		Map<Field, Set<Class<?>>> classesByField = new HashMap<>();
 		new Walk((state) -> true, (parentField, owner, state, value) -> {
-			explore(owner, explored, classesByField);
+			collectReachableClasses(owner, explored, classesByField);
 			if (parentField != null) {
 				classesByField.computeIfAbsent(parentField, (key) -> new HashSet<>()).add(owner);
 			}
 		}).visit(null, first);
 		boolean grown = !this.watched.isEmpty();
 		while (grown) {
-			grown = this.fieldsOnPath.addAll(classesByField.keySet()
+			grown = this.fieldsLeadingToAtRiskFields.addAll(classesByField.keySet()
 				.stream()
 				.filter((field) -> classesByField.getOrDefault(field, Set.of())
 					.stream()
@@ -74,7 +74,7 @@ final class AtRiskFields {
 		}
 	}
 
-	private void explore(Class<?> type, Set<Class<?>> explored, Map<Field, Set<Class<?>>> classesByField) {
+	private void collectReachableClasses(Class<?> type, Set<Class<?>> explored, Map<Field, Set<Class<?>>> classesByField) {
 		if (!explored.add(type)) {
 			return;
 		}
@@ -83,20 +83,20 @@ final class AtRiskFields {
 				this.watched.add(state.field());
 			}
 			Set<Class<?>> declared = new HashSet<>();
-			collect(ResolvableType.forField(state.field(), type), 0, declared);
+			collectClassesOfType(ResolvableType.forField(state.field(), type), 0, declared);
 			classesByField.computeIfAbsent(state.field(), (key) -> new HashSet<>()).addAll(declared);
-			declared.forEach((each) -> explore(each, explored, classesByField));
+			declared.forEach((each) -> collectReachableClasses(each, explored, classesByField));
 		}
 	}
 
-	private static void collect(ResolvableType type, int depth, Set<Class<?>> found) {
+	private static void collectClassesOfType(ResolvableType type, int depth, Set<Class<?>> found) {
 		Class<?> raw = type.resolve();
 		if (raw == null || raw.isEnum() || depth == MAX_GENERICS_DEPTH) {
 			return;
 		}
 		found.add(raw);
-		collect(type.getComponentType(), depth + 1, found);
-		Stream.of(type.getGenerics()).forEach((argument) -> collect(argument, depth + 1, found));
+		collectClassesOfType(type.getComponentType(), depth + 1, found);
+		Stream.of(type.getGenerics()).forEach((argument) -> collectClassesOfType(argument, depth + 1, found));
 		JsonSubTypes subtypes = raw.getAnnotation(JsonSubTypes.class);
 		if (subtypes != null) {
 			Stream.of(subtypes.value()).forEach((subtype) -> found.add(subtype.value()));
@@ -107,14 +107,14 @@ final class AtRiskFields {
 	}
 
 	private boolean leadsToAtRiskField(Class<?> type) {
-		return StateField.of(type).stream().anyMatch(this::isFollowed);
+		return StateField.of(type).stream().anyMatch(this::shouldTraverse);
 	}
 
-	private boolean isFollowed(StateField state) {
-		return this.watched.contains(state.field()) || this.fieldsOnPath.contains(state.field());
+	private boolean shouldTraverse(StateField state) {
+		return this.watched.contains(state.field()) || this.fieldsLeadingToAtRiskFields.contains(state.field());
 	}
 
-	boolean isSettled() {
+	boolean hasNoFieldsLeftToWatch() {
 		return this.watched.isEmpty();
 	}
 
@@ -122,9 +122,9 @@ final class AtRiskFields {
 	 * Return whether a tracked field in the given object has a value not seen before. A
 	 * field is tracked only until two different values have been seen.
 	 */
-	boolean seesNewValue(Object root) {
+	boolean hasUnseenFieldValue(Object root) {
 		AtomicBoolean seen = new AtomicBoolean();
-		new Walk(this::isFollowed, (parentField, owner, state, value) -> {
+		new Walk(this::shouldTraverse, (parentField, owner, state, value) -> {
 			if (this.watched.contains(state.field()) && isNew(state, value)) {
 				seen.set(true);
 			}
@@ -136,9 +136,9 @@ final class AtRiskFields {
 		// Keep only a hash of the value, because values may be secret.
 		int current = (state.isComparable()) ? Objects.hashCode(value)
 				: Boolean.hashCode(LostProperties.isUnset(value));
-		Integer first = this.firstValues.get(state.field());
+		Integer first = this.firstValueHashes.get(state.field());
 		if (first == null) {
-			this.firstValues.putIfAbsent(state.field(), current);
+			this.firstValueHashes.putIfAbsent(state.field(), current);
 			return true;
 		}
 		return first != current && this.watched.remove(state.field());

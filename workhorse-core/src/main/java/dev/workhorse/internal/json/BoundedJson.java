@@ -22,7 +22,7 @@ public final class BoundedJson extends Writer {
 	 * How far the text may exceed its limit before the serialization is aborted. Within
 	 * this margin, the error message can state the exact size.
 	 */
-	private static final int MARGIN = 1024 * 1024;
+	private static final int OVERFLOW_MARGIN = 1024 * 1024;
 
 	private final List<String> pieces = new ArrayList<>(1);
 
@@ -31,7 +31,7 @@ public final class BoundedJson extends Writer {
 	private @Nullable TransientDataAccessResourceException memoryFailure;
 
 	private BoundedJson(int maxBytes) {
-		this.remaining = (long) maxBytes + MARGIN;
+		this.remaining = (long) maxBytes + OVERFLOW_MARGIN;
 	}
 
 	public static String of(PayloadCodec codec, String field, @Nullable Object value, int maxBytes) {
@@ -45,12 +45,12 @@ public final class BoundedJson extends Writer {
 			}
 		}
 		catch (IOException ex) {
-			json.refuseOverflow(field, maxBytes);
+			json.throwIfTooLarge(field, maxBytes);
 			throw new PayloadException("Cannot write the %s as JSON; check the PayloadCodec".formatted(field), ex);
 		}
 		catch (RuntimeException ex) {
 			// A codec may wrap this writer's IOException in an unchecked exception.
-			json.refuseOverflow(field, maxBytes);
+			json.throwIfTooLarge(field, maxBytes);
 			throw ex;
 		}
 		return (json.pieces.size() == 1) ? json.pieces.get(0) : String.join("", json.pieces);
@@ -67,13 +67,13 @@ public final class BoundedJson extends Writer {
 		return bytes;
 	}
 
-	private void refuseOverflow(String field, int maxBytes) {
+	private void throwIfTooLarge(String field, int maxBytes) {
 		if (this.memoryFailure != null) {
 			throw this.memoryFailure;
 		}
 		if (this.remaining < 0) {
 			throw new InvalidRequestException(field, "at most %,d bytes of JSON".formatted(maxBytes),
-					"more than %,d bytes".formatted((long) maxBytes + MARGIN));
+					"more than %,d bytes".formatted((long) maxBytes + OVERFLOW_MARGIN));
 		}
 	}
 

@@ -39,7 +39,7 @@ final class CheckedTokens implements AutoCloseable {
 	 * The max length of a number's text: {@link #MAX_DIGITS} plus room for a sign, a
 	 * point and an exponent.
 	 */
-	private static final int LONGEST_NUMBER = MAX_DIGITS + 20;
+	private static final int MAX_NUMBER_LENGTH = MAX_DIGITS + 20;
 
 	private final String field;
 
@@ -130,17 +130,17 @@ final class CheckedTokens implements AutoCloseable {
 			return;
 		}
 		if (this.parser.isNaN()) {
-			throw invalidHere("JSON", this.parser.getText());
+			throw invalidAtCurrentPosition("JSON", this.parser.getText());
 		}
-		long digits = (length <= LONGEST_NUMBER) ? plainDigits(this.parser.getText()) : length;
+		long digits = (length <= MAX_NUMBER_LENGTH) ? digitsInPlainNotation(this.parser.getText()) : length;
 		if (digits > MAX_DIGITS) {
-			throw invalidHere("JSON with numbers of at most %,d digits in plain notation".formatted(MAX_DIGITS),
+			throw invalidAtCurrentPosition("JSON with numbers of at most %,d digits in plain notation".formatted(MAX_DIGITS),
 					"a longer number");
 		}
 		this.bytes += Math.max(0, digits - length);
 	}
 
-	private static long plainDigits(String text) {
+	private static long digitsInPlainNotation(String text) {
 		try {
 			BigDecimal number = new BigDecimal(text);
 			return Math.max(1L, (long) number.precision() - number.scale()) + Math.max(0, number.scale());
@@ -153,14 +153,14 @@ final class CheckedTokens implements AutoCloseable {
 
 	private void checkText(String text) {
 		if (text.indexOf('\0') >= 0) {
-			throw invalidHere("JSON without NUL characters", "text with a NUL character");
+			throw invalidAtCurrentPosition("JSON without NUL characters", "text with a NUL character");
 		}
 		if (Bounds.unpairedSurrogate(text) >= 0) {
-			throw invalidHere("JSON without unpaired surrogates", "text with an unpaired surrogate");
+			throw invalidAtCurrentPosition("JSON without unpaired surrogates", "text with an unpaired surrogate");
 		}
 	}
 
-	private InvalidRequestException invalidHere(String bound, String found) {
+	private InvalidRequestException invalidAtCurrentPosition(String bound, String found) {
 		String pointer = this.parser.getParsingContext().pathAsPointer().toString();
 		return invalid(bound, found + ((pointer.isEmpty()) ? " at the root" : " at '" + pointer + "'"));
 	}

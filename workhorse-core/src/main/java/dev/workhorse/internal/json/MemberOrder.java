@@ -18,13 +18,13 @@ import org.springframework.util.ConcurrentReferenceHashMap;
  */
 public final class MemberOrder {
 
-	private static final Map<Type, Boolean> VISIBLE = new ConcurrentReferenceHashMap<>();
+	private static final Map<Type, Boolean> ORDER_VISIBLE_BY_TYPE = new ConcurrentReferenceHashMap<>();
 
 	private MemberOrder() {
 	}
 
 	public static boolean isVisibleIn(Type type) {
-		return VISIBLE.computeIfAbsent(type, (key) -> showsOrder(ResolvableType.forType(key), new HashSet<>()));
+		return ORDER_VISIBLE_BY_TYPE.computeIfAbsent(type, (key) -> showsOrder(ResolvableType.forType(key), new HashSet<>()));
 	}
 
 	private static boolean showsOrder(ResolvableType type, Set<Type> visited) {

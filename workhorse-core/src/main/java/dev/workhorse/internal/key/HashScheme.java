@@ -47,7 +47,7 @@ interface HashScheme {
 	 * Return the scheme for a schema that was created as version 1 or later. It uses the
 	 * application's pepper if there is one, and otherwise the generated secret.
 	 */
-	static HashScheme direct(byte[] generated, byte @Nullable [] pepper) {
+	static HashScheme singleHash(byte[] generated, byte @Nullable [] pepper) {
 		return hmac((pepper != null) ? pepper : generated);
 	}
 
@@ -56,7 +56,7 @@ interface HashScheme {
 	 * version had only the hashes of the keys, so it hashed those again with the
 	 * generated secret.
 	 */
-	static HashScheme wrapped(byte[] generated, byte @Nullable [] pepper) {
+	static HashScheme doubleHashForVersion0(byte[] generated, byte @Nullable [] pepper) {
 		HashScheme inner = (pepper != null) ? hmac(pepper) : HashScheme::sha256;
 		HashScheme outer = hmac(generated);
 		return (text) -> outer.hash(inner.hash(text));

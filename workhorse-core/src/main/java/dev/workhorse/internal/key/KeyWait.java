@@ -28,7 +28,7 @@ public final class KeyWait {
 	 * The limit if a suspended transaction of this thread has probably locked the key. It
 	 * is just long enough to take a lock that turns out to be free.
 	 */
-	private static final Duration SHORTEST_WAIT = Duration.ofMillis(100);
+	private static final Duration SELF_DEADLOCK_WAIT = Duration.ofMillis(100);
 
 	private final @Nullable Duration limit;
 
@@ -95,7 +95,7 @@ public final class KeyWait {
 	private static @Nullable Duration selfDeadlockLimit(Session session, Collection<KeyDigest> keys,
 			@Nullable Duration limit) {
 		if (session.isHeldBySuspended(keys)) {
-			return SHORTEST_WAIT;
+			return SELF_DEADLOCK_WAIT;
 		}
 		boolean longer = limit == null || limit.compareTo(Session.MAX_WAIT_WHILE_SUSPENDED) > 0;
 		return (longer && session.isAnyRowHeldBySuspended()) ? Session.MAX_WAIT_WHILE_SUSPENDED : null;

@@ -27,7 +27,7 @@ public final class SecretCheck {
 	 * first iterations are usually caused by ordinary races with other requests, and
 	 * should not cost an extra query.
 	 */
-	private static final int FIRST_VERIFIED_ROUND = 2;
+	private static final int FIRST_ITERATION_TO_VERIFY = 2;
 
 	private final byte @Nullable [] value;
 
@@ -49,7 +49,7 @@ public final class SecretCheck {
 	 * @throws KeySecretException if the secret was replaced
 	 */
 	public void verify(SchemaJdbc jdbc, int round) {
-		if (round >= FIRST_VERIFIED_ROUND) {
+		if (round >= FIRST_ITERATION_TO_VERIFY) {
 			this.verification.accept(jdbc);
 		}
 	}

@@ -26,7 +26,7 @@ import org.springframework.util.ReflectionUtils;
  * begins with an insert and catches the duplicate key error. Rolling back then loses
  * nothing. PostgreSQL cannot report what an aborted transaction has written, so this
  * class proxies the connection until a statement has succeeded. It needs no round trip.
- * If the connection cannot be proxied, {@link #failedAloneOn} returns {@code false}.
+ * If the connection cannot be proxied, {@link #wasOnlyStatementAndFailedOn} returns {@code false}.
  */
 public final class FirstStatement implements ConnectionHandle {
 
@@ -34,9 +34,9 @@ public final class FirstStatement implements ConnectionHandle {
 	 * The private field through which the proxy is installed. Spring has no API for
 	 * observing the use of a transaction's connection.
 	 */
-	private static final @Nullable Field HANDLE = ReflectionUtils.findField(ConnectionHolder.class, "connectionHandle");
+	private static final @Nullable Field CONNECTION_HANDLE_FIELD = ReflectionUtils.findField(ConnectionHolder.class, "connectionHandle");
 
-	private static final Pattern SEPARATOR = Pattern.compile(";\\s*\\S");
+	private static final Pattern STATEMENT_SEPARATOR = Pattern.compile(";\\s*\\S");
 
 	private final ConnectionHolder holder;
 
@@ -63,17 +63,17 @@ public final class FirstStatement implements ConnectionHandle {
 	}
 
 	private void replaceHandle(@Nullable ConnectionHandle handle) {
-		if (HANDLE != null && this.original != null) {
+		if (CONNECTION_HANDLE_FIELD != null && this.original != null) {
 			// Requesting and releasing makes the holder drop its cached connection,
 			// unless that connection is in use.
 			this.holder.requested();
 			this.holder.released();
-			ReflectionUtils.makeAccessible(HANDLE);
-			ReflectionUtils.setField(HANDLE, this.holder, handle);
+			ReflectionUtils.makeAccessible(CONNECTION_HANDLE_FIELD);
+			ReflectionUtils.setField(CONNECTION_HANDLE_FIELD, this.holder, handle);
 		}
 	}
 
-	public boolean failedAloneOn(ConnectionHolder aborted) {
+	public boolean wasOnlyStatementAndFailedOn(ConnectionHolder aborted) {
 		return aborted == this.holder && this.state == State.FAILED_ALONE;
 	}
 
@@ -137,7 +137,7 @@ public final class FirstStatement implements ConnectionHandle {
 	// One SQL string can contain several statements, and one that fails may not be the
 	// first.
 	private void detectSeveralStatements(Object @Nullable [] arguments) {
-		if (arguments != null && arguments[0] instanceof String sql && SEPARATOR.matcher(sql).find()) {
+		if (arguments != null && arguments[0] instanceof String sql && STATEMENT_SEPARATOR.matcher(sql).find()) {
 			this.state = State.NOT_ALONE;
 		}
 	}

@@ -71,7 +71,7 @@ public final class Jackson2Compatibility extends BeanDeserializerModifier {
 	public JsonDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription bean,
 			JsonDeserializer<?> deserializer) {
 		return (bean.getBeanClass() == Locale.class && deserializer instanceof FromStringDeserializer.Std)
-				? new ValueReader(deserializer, this.values::localeOfJackson3) : deserializer;
+				? new ValueReader(deserializer, this.values::parseLocaleWrittenByJackson3) : deserializer;
 	}
 
 	@Override
@@ -118,7 +118,7 @@ public final class Jackson2Compatibility extends BeanDeserializerModifier {
 		};
 	}
 
-	private static boolean isIndexed(MapperConfig<?> config, @Nullable BeanProperty month) {
+	private static boolean writesMonthAsIndex(MapperConfig<?> config, @Nullable BeanProperty month) {
 		JsonFormat.Shape shape = (month != null) ? month.findPropertyFormat(config, Month.class).getShape()
 				: JsonFormat.Shape.ANY;
 		return shape.isNumeric() || shape == JsonFormat.Shape.ARRAY;
@@ -128,7 +128,7 @@ public final class Jackson2Compatibility extends BeanDeserializerModifier {
 
 		@Override
 		public JsonSerializer<Month> createContextual(SerializerProvider context, @Nullable BeanProperty property) {
-			return (isIndexed(context.getConfig(), property)) ? writer((month) -> month.getValue() - 1) : this;
+			return (writesMonthAsIndex(context.getConfig(), property)) ? writer((month) -> month.getValue() - 1) : this;
 		}
 
 		@Override
@@ -156,7 +156,7 @@ public final class Jackson2Compatibility extends BeanDeserializerModifier {
 		@Override
 		public JsonDeserializer<?> createContextual(DeserializationContext context, @Nullable BeanProperty property)
 				throws JsonMappingException {
-			return (isIndexed(context.getConfig(), property)) ? getDelegatee()
+			return (writesMonthAsIndex(context.getConfig(), property)) ? getDelegatee()
 					: super.createContextual(context, property);
 		}
 

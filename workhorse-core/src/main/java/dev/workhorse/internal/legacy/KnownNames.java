@@ -24,7 +24,7 @@ public record KnownNames(Class<?> type, Set<String> all, Map<String, List<String
 				names.stream().collect(Collectors.groupingBy(KnownNames::normalize)));
 	}
 
-	List<String> resembling(String stored) {
+	List<String> namesResembling(String stored) {
 		return this.readByNormalizedName.getOrDefault(normalize(stored), List.of());
 	}
 

@@ -27,7 +27,7 @@ public final class OffsetTimes {
 	 * Whether stored JSON equals the given payload, except that some of its times were
 	 * converted to UTC.
 	 */
-	public static boolean matchInUtc(JsonEquivalence equivalence, @Nullable Object payload, String written,
+	public static boolean matchesWithTimesInUtc(JsonEquivalence equivalence, @Nullable Object payload, String written,
 			String stored) {
 		return mayHaveLostOffsets(stored, written) && equivalence.matches(payload, written, stored, OffsetTimes::inUtc);
 	}

@@ -32,7 +32,7 @@ public final class ReceivedTimes implements WorkhorseInterceptor {
 	private static final Pattern TIME = Pattern
 		.compile("(\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d)([\\d:.]*+)([+-]\\d\\d:\\d\\d)");
 
-	private static final ThreadLocal<@Nullable Set<OffsetDateTime>> OF_THREAD = new ThreadLocal<>();
+	private static final ThreadLocal<@Nullable Set<OffsetDateTime>> TIMES_OF_THREAD = new ThreadLocal<>();
 
 	private final KeyHasher hasher;
 
@@ -55,12 +55,12 @@ public final class ReceivedTimes implements WorkhorseInterceptor {
 		if (!this.hasher.mayHaveOlderKeys()) {
 			return handler.call();
 		}
-		OF_THREAD.set(new HashSet<>());
+		TIMES_OF_THREAD.set(new HashSet<>());
 		try {
 			return handler.call();
 		}
 		finally {
-			OF_THREAD.remove();
+			TIMES_OF_THREAD.remove();
 		}
 	}
 
@@ -69,7 +69,7 @@ public final class ReceivedTimes implements WorkhorseInterceptor {
 	 * @return the same JSON
 	 */
 	public static String note(String json) {
-		Set<OffsetDateTime> received = OF_THREAD.get();
+		Set<OffsetDateTime> received = TIMES_OF_THREAD.get();
 		if (received != null && mayHaveOffset(json)) {
 			TIME.matcher(json)
 				.results()
@@ -100,7 +100,7 @@ public final class ReceivedTimes implements WorkhorseInterceptor {
 	 * handler received converted to UTC.
 	 */
 	static EnqueueKey inUtc(EnqueueKey key) {
-		Set<OffsetDateTime> received = OF_THREAD.get();
+		Set<OffsetDateTime> received = TIMES_OF_THREAD.get();
 		if (received == null || received.isEmpty()) {
 			return key;
 		}

@@ -31,9 +31,9 @@ public final class Spellings {
 	 * The max number of unknown names that are remembered per class, because stored JSON
 	 * can have any number of names.
 	 */
-	private static final int MAX_NAMES = 100;
+	private static final int MAX_UNKNOWN_NAMES_PER_CLASS = 100;
 
-	private static final int MAX_LISTED = 10;
+	private static final int MAX_NAMES_IN_WARNING = 10;
 
 	private final CodecLog log = new CodecLog();
 
@@ -42,16 +42,16 @@ public final class Spellings {
 	private final Map<Class<?>, UnknownNames> unknown = new ConcurrentHashMap<>();
 
 	@SuppressWarnings("ThreadLocalUsage")
-	private final ThreadLocal<@Nullable Reading> current = new ThreadLocal<>();
+	private final ThreadLocal<@Nullable ReadAttempt> current = new ThreadLocal<>();
 
 	/**
 	 * Read JSON normally, and read it again with renamed properties if it has unknown
 	 * properties or cannot be read.
 	 */
 	public @Nullable Object read(Supplier<@Nullable Object> asStored, Supplier<@Nullable Object> respelled) {
-		Reading reading = read(Mode.AS_STORED, asStored);
+		ReadAttempt reading = read(Mode.AS_STORED, asStored);
 		if (reading.needsSecondReading || reading.failure != null) {
-			Reading second = read(Mode.RESPELLING, respelled);
+			ReadAttempt second = read(Mode.RESPELLING, respelled);
 			reading = second.ifRenamedElse(reading);
 			// The second reading does not map a stored name with a prefix, such as _id,
 			// to id. Warn about that only if reading succeeded. After a failure, the
@@ -69,16 +69,16 @@ public final class Spellings {
 		return reading.value;
 	}
 
-	private void report(Prefixed property) {
+	private void report(PrefixedProperty property) {
 		this.warnings.report(SetupWarning.UNREAD_JSON,
 				"Ignored the stored property '{}', so '{}' of {} is empty. Add @JsonAlias with the stored name, "
 						+ "or list it in @JsonIgnoreProperties if you do not need it",
 				PrintableText.of(property.stored()), property.expected(), property.type().getName());
 	}
 
-	private Reading read(Mode mode, Supplier<@Nullable Object> reader) {
-		Reading reading = new Reading(mode);
-		Reading outer = this.current.get();
+	private ReadAttempt read(Mode mode, Supplier<@Nullable Object> reader) {
+		ReadAttempt reading = new ReadAttempt(mode);
+		ReadAttempt outer = this.current.get();
 		this.current.set(reading);
 		try {
 			reading.value = reader.get();
@@ -99,7 +99,7 @@ public final class Spellings {
 	 * it resembles no property of the class
 	 */
 	public boolean recordUnknown(Class<?> type, String name, Supplier<@Nullable Collection<Object>> known) {
-		Reading reading = this.current.get();
+		ReadAttempt reading = this.current.get();
 		if (reading == null) {
 			return false;
 		}
@@ -108,7 +108,7 @@ public final class Spellings {
 						KnownNames.of(type, Objects.requireNonNullElse(known.get(), List.of()), List.of()),
 						ConcurrentHashMap.newKeySet(), ConcurrentHashMap.newKeySet()));
 		List<String> expected = names.known()
-			.resembling(name)
+			.namesResembling(name)
 			.stream()
 			.filter((each) -> !addsPrefix(name, each))
 			.toList();
@@ -128,7 +128,7 @@ public final class Spellings {
 	}
 
 	private static boolean isNew(Set<String> names, String name) {
-		return names.size() < MAX_NAMES && !names.contains(name) && names.add(name);
+		return names.size() < MAX_UNKNOWN_NAMES_PER_CLASS && !names.contains(name) && names.add(name);
 	}
 
 	/**
@@ -137,11 +137,11 @@ public final class Spellings {
 	 * of a class may be optional.
 	 */
 	public <T> void respell(KnownNames known, Map<String, T> members) {
-		Reading reading = Objects.requireNonNullElseGet(this.current.get(), () -> new Reading(Mode.RESPELLING));
+		ReadAttempt reading = Objects.requireNonNullElseGet(this.current.get(), () -> new ReadAttempt(Mode.RESPELLING));
 		List<String> unknownNames = members.keySet().stream().filter((name) -> !known.all().contains(name)).toList();
 		boolean takesNothing = !unknownNames.isEmpty() && unknownNames.size() == members.size();
 		for (String name : unknownNames) {
-			List<String> candidates = known.resembling(name);
+			List<String> candidates = known.namesResembling(name);
 			if (candidates.size() != 1 || members.containsKey(candidates.get(0))) {
 				continue;
 			}
@@ -154,7 +154,7 @@ public final class Spellings {
 						PrintableText.of(name), known.type().getName(), expected);
 			}
 			else {
-				reading.prefixed.add(new Prefixed(known.type(), name, expected));
+				reading.prefixed.add(new PrefixedProperty(known.type(), name, expected));
 			}
 		}
 		if (takesNothing) {
@@ -162,7 +162,7 @@ public final class Spellings {
 					"{} takes none of the stored properties {}, so all of its own are empty. Add @JsonAlias with "
 							+ "the stored names, or list them in @JsonIgnoreProperties if you do not need them",
 					known.type().getName(), SetupWarnings
-						.logOnly(PrintableText.of(unknownNames.stream().limit(MAX_LISTED).toList().toString())));
+						.logOnly(PrintableText.of(unknownNames.stream().limit(MAX_NAMES_IN_WARNING).toList().toString())));
 		}
 	}
 
@@ -178,11 +178,11 @@ public final class Spellings {
 
 	}
 
-	private static final class Reading {
+	private static final class ReadAttempt {
 
 		private final Mode mode;
 
-		private final Set<Prefixed> prefixed = new LinkedHashSet<>();
+		private final Set<PrefixedProperty> prefixed = new LinkedHashSet<>();
 
 		private boolean needsSecondReading;
 
@@ -192,11 +192,11 @@ public final class Spellings {
 
 		private @Nullable PayloadException failure;
 
-		Reading(Mode mode) {
+		ReadAttempt(Mode mode) {
 			this.mode = mode;
 		}
 
-		Reading ifRenamedElse(Reading earlier) {
+		ReadAttempt ifRenamedElse(ReadAttempt earlier) {
 			return (this.renamed) ? this : earlier;
 		}
 
@@ -210,7 +210,7 @@ public final class Spellings {
 	 * @param stored the stored name
 	 * @param expected the name in the class
 	 */
-	private record Prefixed(Class<?> type, String stored, String expected) {
+	private record PrefixedProperty(Class<?> type, String stored, String expected) {
 
 	}
 

@@ -20,7 +20,7 @@ import org.springframework.util.StringUtils;
  */
 public final class ValueSpellings {
 
-	private static final Pattern WITH_SCRIPT = Pattern.compile("[a-z]{2,3}-[A-Z][a-z]{3}(-.*)?");
+	private static final Pattern LANGUAGE_TAG_WITH_SCRIPT = Pattern.compile("[a-z]{2,3}-[A-Z][a-z]{3}(-.*)?");
 
 	private static final Pattern EXTENDED_LOCALE = Pattern.compile("(?<language>[a-z]*)_(?<region>[A-Z0-9]*)"
 			+ "_(?:(?<variant>\\w+)_)?#(?<script>[A-Z][a-z]{3})?[_-]?(?<rest>.*)");
@@ -32,12 +32,12 @@ public final class ValueSpellings {
 	 * {@code null}, as the default constant or as an ordinal.
 	 */
 	public Rule constants(Class<?> type, @Nullable Object fallback) {
-		return (text, read) -> (read == null || read.equals(fallback) || isIndex(text, read))
+		return (text, read) -> (read == null || read.equals(fallback) || wasReadAsOrdinal(text, read))
 				? constant(type, text, read) : read;
 	}
 
 	@SuppressWarnings("EnumOrdinal")
-	private static boolean isIndex(String text, Object read) {
+	private static boolean wasReadAsOrdinal(String text, Object read) {
 		return !text.isEmpty() && Character.isDigit(text.charAt(0)) && read instanceof Enum<?> constant
 				&& text.equals(Integer.toString(constant.ordinal()));
 	}
@@ -57,12 +57,12 @@ public final class ValueSpellings {
 	 * Parse a tag such as {@code zh-Hant-TW}, whose second part Jackson 2 reads as a
 	 * country.
 	 */
-	@Nullable Object localeOfJackson3(String text, @Nullable Object read) {
+	@Nullable Object parseLocaleWrittenByJackson3(String text, @Nullable Object read) {
 		if (!text.contains("-")) {
 			return read;
 		}
 		Locale locale = Locale.forLanguageTag(text);
-		return (locale.toLanguageTag().equals(text) || WITH_SCRIPT.matcher(text).matches()) ? replace(read, locale)
+		return (locale.toLanguageTag().equals(text) || LANGUAGE_TAG_WITH_SCRIPT.matcher(text).matches()) ? replace(read, locale)
 				: read;
 	}
 
@@ -70,7 +70,7 @@ public final class ValueSpellings {
 	 * Parse a form such as {@code zh_TW_#Hant}, whose script Jackson 3 reads as a
 	 * variant.
 	 */
-	public @Nullable Object localeOfJackson2(String text, @Nullable Object read) {
+	public @Nullable Object parseLocaleWrittenByJackson2(String text, @Nullable Object read) {
 		Matcher parts = EXTENDED_LOCALE.matcher(text);
 		if (!parts.matches()) {
 			return read;

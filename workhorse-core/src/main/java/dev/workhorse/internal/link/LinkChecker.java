@@ -42,7 +42,7 @@ public final class LinkChecker {
 
 	private final SchemaJdbc jdbc;
 
-	private final BiConsumer<String, List<String>> ready;
+	private final BiConsumer<String, List<String>> wakeQueue;
 
 	private final Listeners listeners;
 
@@ -55,7 +55,7 @@ public final class LinkChecker {
 	 */
 	public LinkChecker(SchemaJdbc jdbc, BiConsumer<String, List<String>> ready, Listeners listeners) {
 		this.jdbc = jdbc;
-		this.ready = ready;
+		this.wakeQueue = ready;
 		this.listeners = listeners;
 	}
 
@@ -95,20 +95,20 @@ public final class LinkChecker {
 			.filter((check) -> check.queueToWake() != null)
 			.collect(Collectors.groupingBy(Check::queueToWake,
 					Collectors.mapping(Check::releasedType, Collectors.toList())))
-			.forEach(this.ready);
+			.forEach(this.wakeQueue);
 		checks.stream().map(Check::decided).filter(Objects::nonNull).forEach(this::report);
 		return checks;
 	}
 
-	private void report(Decided job) {
+	private void report(DependentWithOutcome job) {
 		this.listeners
 			.tell((listener) -> listener.onDependentDecided(job.id(), job.queue(), job.type(), job.outcome()));
 	}
 
-	private record Decided(UUID id, String queue, String type, DependentOutcome outcome) {
+	private record DependentWithOutcome(UUID id, String queue, String type, DependentOutcome outcome) {
 	}
 
-	private record Check(String verdict, @Nullable String queueToWake, @Nullable Decided decided) {
+	private record Check(String verdict, @Nullable String queueToWake, @Nullable DependentWithOutcome decided) {
 
 		static Check read(ResultSet row, int index) throws SQLException {
 			String verdict = row.getString("verdict");
@@ -130,8 +130,8 @@ public final class LinkChecker {
 			return (this.decided != null && is("released")) ? this.decided.type() : "";
 		}
 
-		private static Decided decided(ResultSet row, DependentOutcome outcome) throws SQLException {
-			return new Decided(row.getObject("id", UUID.class), row.getString("queue"), row.getString("type"), outcome);
+		private static DependentWithOutcome decided(ResultSet row, DependentOutcome outcome) throws SQLException {
+			return new DependentWithOutcome(row.getObject("id", UUID.class), row.getString("queue"), row.getString("type"), outcome);
 		}
 
 	}

@@ -65,11 +65,11 @@ public final class LinkQueries {
 							row.getInt("failed"), row.getInt("cancelled"), row.getInt("removed")))
 			.stream()
 			.findFirst()
-			.orElseThrow(() -> unknown(jobId));
+			.orElseThrow(() -> unknownJobException(jobId));
 	}
 
 	public void requireGroup(UUID groupId) {
-		if (!isCallback(groupId).orElse(false)) {
+		if (!isGroupCallback(groupId).orElse(false)) {
 			throw new InvalidRequestException("groupId", "the id of a stored group, as enqueueGroup returns it",
 					String.valueOf(groupId));
 		}
@@ -88,8 +88,8 @@ public final class LinkQueries {
 	private Stream<LinkedJob> stream(SqlStatement statement, UUID jobId, MapSqlParameterSource values) {
 		List<Row> first = this.transaction.query(statement,
 				values.addValue("id", jobId).addValue("max_jobs", PAGE_SIZE), this::read);
-		if (first.isEmpty() && isCallback(jobId).isEmpty()) {
-			throw unknown(jobId);
+		if (first.isEmpty() && isGroupCallback(jobId).isEmpty()) {
+			throw unknownJobException(jobId);
 		}
 		return Stream.iterate(first, (page) -> !page.isEmpty(), (page) -> nextPage(statement, values, page))
 			.flatMap(List::stream)
@@ -117,12 +117,12 @@ public final class LinkQueries {
 
 	private String fetchResult(UUID jobId) {
 		return find(FIND_LINKED_RESULT, jobId, (row, index) -> Optional.ofNullable(row.getString("result")))
-			.orElseThrow(() -> gone(jobId))
+			.orElseThrow(() -> jobRemovedException(jobId))
 			.orElseThrow(() -> new IllegalStateException(
 					"The result of job %s was erased; catch this exception to continue without it".formatted(jobId)));
 	}
 
-	private Optional<Boolean> isCallback(UUID jobId) {
+	private Optional<Boolean> isGroupCallback(UUID jobId) {
 		return find(FIND_LINKED_JOB, jobId, (row, index) -> row.getBoolean("callback"));
 	}
 
@@ -130,11 +130,11 @@ public final class LinkQueries {
 		return this.transaction.query(statement, new MapSqlParameterSource("id", jobId), mapper).stream().findFirst();
 	}
 
-	private static InvalidRequestException unknown(UUID jobId) {
+	private static InvalidRequestException unknownJobException(UUID jobId) {
 		return new InvalidRequestException("jobId", "the id of a stored job", String.valueOf(jobId));
 	}
 
-	private static IllegalStateException gone(UUID jobId) {
+	private static IllegalStateException jobRemovedException(UUID jobId) {
 		return new IllegalStateException(
 				"Job %s is no longer stored; read its result before its dependents finish, or keep it longer"
 					.formatted(jobId));
@@ -154,7 +154,7 @@ public final class LinkQueries {
 						"Job %s has not succeeded, so it has no result; check state() first".formatted(this.jobId));
 			}
 			if (this.type == null) {
-				throw gone(this.jobId);
+				throw jobRemovedException(this.jobId);
 			}
 			return (T) this.reader.apply(resultType);
 		}

@@ -23,7 +23,7 @@ final class HostedRounds {
 	private @Nullable Future<?> scheduled;
 
 	/** The host's thread that runs the current round; {@code null} between rounds. */
-	private @Nullable Thread borrowed;
+	private @Nullable Thread roundThread;
 
 	/**
 	 * When the current iteration was due. While failed iterations are being retried, when
@@ -44,7 +44,7 @@ final class HostedRounds {
 	}
 
 	boolean isInRound() {
-		return this.borrowed != null;
+		return this.roundThread != null;
 	}
 
 	long roundDue() {
@@ -64,7 +64,7 @@ final class HostedRounds {
 	 * while an iteration is running, because that one schedules the next when it ends.
 	 */
 	void rescheduleIfWaiting() {
-		if (this.host != null && this.scheduled != null && this.borrowed == null) {
+		if (this.host != null && this.scheduled != null && this.roundThread == null) {
 			schedule(this.host);
 		}
 	}
@@ -79,7 +79,7 @@ final class HostedRounds {
 	}
 
 	private void run(LoopHost host) {
-		if (!borrowThread()) {
+		if (!tryBeginRound()) {
 			return;
 		}
 		boolean continues = this.loop.isRunning();
@@ -92,20 +92,20 @@ final class HostedRounds {
 			}
 		}
 		finally {
-			while (!returnThread(host, continues)) {
+			while (!endRoundAndScheduleNext(host, continues)) {
 				LockSupport.parkNanos(LoopHealth.LONGEST_BACK_OFF);
 			}
 		}
 	}
 
-	private boolean borrowThread() {
+	private boolean tryBeginRound() {
 		synchronized (this.loop) {
 			// Skip this run if it is obsolete. The executor may have started it just
 			// before it was cancelled.
-			if (this.borrowed != null || this.scheduled == null) {
+			if (this.roundThread != null || this.scheduled == null) {
 				return false;
 			}
-			this.borrowed = Thread.currentThread();
+			this.roundThread = Thread.currentThread();
 			if (!this.loop.isFailing()) {
 				this.roundDue = this.loop.nextRoundDue();
 			}
@@ -118,7 +118,7 @@ final class HostedRounds {
 	 * End a round.
 	 * @return whether there was enough memory to schedule the next one
 	 */
-	private boolean returnThread(LoopHost host, boolean continues) {
+	private boolean endRoundAndScheduleNext(LoopHost host, boolean continues) {
 		synchronized (this.loop) {
 			if (continues) {
 				try {
@@ -132,7 +132,7 @@ final class HostedRounds {
 				this.scheduled = null;
 				this.loop.notifyAll();
 			}
-			this.borrowed = null;
+			this.roundThread = null;
 			return true;
 		}
 	}
@@ -153,8 +153,8 @@ final class HostedRounds {
 			if (this.scheduled != null) {
 				this.loop.abandonLastWork();
 			}
-			if (this.borrowed != null) {
-				this.borrowed.interrupt();
+			if (this.roundThread != null) {
+				this.roundThread.interrupt();
 			}
 		}
 	}

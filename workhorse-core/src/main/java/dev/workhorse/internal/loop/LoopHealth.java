@@ -20,7 +20,7 @@ final class LoopHealth {
 	 * How long a loop must keep failing before that is reported, so that one lost
 	 * connection raises no alarm.
 	 */
-	private static final long PERSISTENT = Duration.ofSeconds(3).toNanos();
+	private static final long PERSISTENT_FAILURE_NANOS = Duration.ofSeconds(3).toNanos();
 
 	/** The nanoseconds to wait before a retry; zero if the last round succeeded. */
 	private volatile long backOff;
@@ -31,7 +31,7 @@ final class LoopHealth {
 
 	private boolean failureLogged;
 
-	private volatile long maxRound = Loop.NEVER;
+	private volatile long maxRoundNanos = Loop.NEVER;
 
 	/** When the current round began, by the {@link NodeClock}. */
 	private volatile long roundBegan;
@@ -39,7 +39,7 @@ final class LoopHealth {
 	private volatile boolean inRound;
 
 	void expectRoundsWithin(Duration time) {
-		this.maxRound = time.toNanos();
+		this.maxRoundNanos = time.toNanos();
 	}
 
 	/**
@@ -68,7 +68,7 @@ final class LoopHealth {
 		if (!isFailing()) {
 			this.failingSince = NodeClock.nanos();
 		}
-		else if (NodeClock.nanos() - this.failingSince >= PERSISTENT) {
+		else if (NodeClock.nanos() - this.failingSince >= PERSISTENT_FAILURE_NANOS) {
 			this.persistentFailure = failure;
 		}
 		this.backOff = (isFailing()) ? Math.min(2 * this.backOff, LONGEST_BACK_OFF) : FIRST_BACK_OFF;
@@ -93,11 +93,11 @@ final class LoopHealth {
 	 * @return the problem, or {@code null} if there is none
 	 */
 	@Nullable String problem(long nextRoundDue) {
-		if (this.inRound && NodeClock.nanos() - this.roundBegan > this.maxRound) {
+		if (this.inRound && NodeClock.nanos() - this.roundBegan > this.maxRoundNanos) {
 			return "a round has not ended for %d s"
 				.formatted(TimeUnit.NANOSECONDS.toSeconds(NodeClock.nanos() - this.roundBegan));
 		}
-		if (!this.inRound && System.nanoTime() - nextRoundDue > this.maxRound) {
+		if (!this.inRound && System.nanoTime() - nextRoundDue > this.maxRoundNanos) {
 			return "no thread runs it";
 		}
 		Throwable failure = this.persistentFailure;

@@ -26,7 +26,7 @@ final class DueCleanUps {
 	 * Return the kinds that may have a row whose retention is over.
 	 * @param retentions the retention of each kind, by the kind's name in the statement
 	 */
-	static Set<String> among(SchemaJdbc jdbc, Map<String, Duration> retentions) {
+	static Set<String> findDueKinds(SchemaJdbc jdbc, Map<String, Duration> retentions) {
 		return Set.copyOf(jdbc.query(FIND_DUE_KINDS, parameter(retentions), (row, index) -> row.getString("kind")));
 	}
 

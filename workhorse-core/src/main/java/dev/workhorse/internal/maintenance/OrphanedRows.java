@@ -21,7 +21,7 @@ final class OrphanedRows {
 	private static final SqlStatement REMOVE_ORPHANED_ORIGINS = SqlStatement.load(OrphanedRows.class,
 			"remove-orphaned-origins.sql");
 
-	private static final int SLICE = 1_000;
+	private static final int ROWS_PER_CALL = 1_000;
 
 	private static final UUID START = new UUID(0, 0);
 
@@ -43,7 +43,7 @@ final class OrphanedRows {
 
 	void removeFromNextSlice(SchemaJdbc jdbc) {
 		List<UUID> next = jdbc.query(this.statement,
-				new MapSqlParameterSource("after", this.cursor).addValue("max_rows", SLICE),
+				new MapSqlParameterSource("after", this.cursor).addValue("max_rows", ROWS_PER_CALL),
 				(row, index) -> row.getObject("job_id", UUID.class));
 		this.cursor = (next.isEmpty()) ? START : next.get(0);
 	}

@@ -20,7 +20,7 @@ public final class Review extends Loop {
 
 	private final Runnable checks;
 
-	private final MissedEndScan missedEnds = new MissedEndScan();
+	private final MissedPrerequisiteEndScan missedEnds = new MissedPrerequisiteEndScan();
 
 	public Review(SchemaJdbc jdbc, Runnable checks) {
 		super("review");

@@ -42,7 +42,7 @@ public final class SetupReport {
 	private static final SqlStatement FIND_SETUPS = SqlStatement.load(SetupReport.class, "find-setups.sql");
 
 	/** How often an unchanged report is stored again. */
-	private static final Duration RENEWAL = Duration.ofMinutes(5);
+	private static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(5);
 
 	private static final int MAX_NODES = 1_000;
 
@@ -66,7 +66,7 @@ public final class SetupReport {
 		this.jdbc = jdbc;
 		this.node = node;
 		this.warnings = warnings;
-		this.validity = RENEWAL.plus(maxInterval).multipliedBy(2);
+		this.validity = RENEWAL_INTERVAL.plus(maxInterval).multipliedBy(2);
 	}
 
 	/**
@@ -76,7 +76,7 @@ public final class SetupReport {
 		Stored last = this.stored;
 		Stored current = new Stored(this.warnings.list(), NodeClock.nanos());
 		if (last == null || !last.warnings().equals(current.warnings())
-				|| current.at() - last.at() >= RENEWAL.toNanos()) {
+				|| current.at() - last.at() >= RENEWAL_INTERVAL.toNanos()) {
 			if (run(REPORT_SETUP, values(current.warnings()))) {
 				this.stored = current;
 			}

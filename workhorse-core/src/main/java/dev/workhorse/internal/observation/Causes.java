@@ -13,7 +13,7 @@ public final class Causes {
 	/**
 	 * The max length of a chain, because causes can form a cycle.
 	 */
-	private static final int MAX_LENGTH = 50;
+	private static final int MAX_CHAIN_LENGTH = 50;
 
 	private Causes() {
 	}
@@ -23,7 +23,7 @@ public final class Causes {
 	 */
 	public static List<Throwable> of(Throwable error) {
 		List<Throwable> chain = new ArrayList<>();
-		for (Throwable next = error; next != null && chain.size() < MAX_LENGTH; next = cause(next)) {
+		for (Throwable next = error; next != null && chain.size() < MAX_CHAIN_LENGTH; next = cause(next)) {
 			chain.add(next);
 		}
 		return chain;
@@ -32,7 +32,7 @@ public final class Causes {
 	/**
 	 * Whether an error is the given exception, or wraps it.
 	 */
-	public static boolean include(Throwable error, Throwable exception) {
+	public static boolean isOrWraps(Throwable error, Throwable exception) {
 		return of(error).stream().anyMatch((cause) -> cause == exception);
 	}
 

@@ -15,9 +15,9 @@ public final class DroppedRequestLog {
 
 	private final Logger logger;
 
-	private final Repeats repeats = new Repeats();
+	private final Repeats differentPayloadWarnings = new Repeats();
 
-	private final Repeats erasedRepeats = new Repeats();
+	private final Repeats erasedJobWarnings = new Repeats();
 
 	public DroppedRequestLog(Logger logger) {
 		this.logger = logger;
@@ -30,7 +30,7 @@ public final class DroppedRequestLog {
 	 * @param message what happened, and what to do about it
 	 */
 	public void log(String type, boolean payloadDiffers, String message) {
-		write(type, payloadDiffers && this.repeats.count(type) == 0, message);
+		write(type, payloadDiffers && this.differentPayloadWarnings.count(type) == 0, message);
 	}
 
 	/**
@@ -39,7 +39,7 @@ public final class DroppedRequestLog {
 	 * compare with.
 	 */
 	public void logErased(String type, UUID jobId) {
-		write(type, this.erasedRepeats.count(type) == 0, "Dropped a request, because the erased job " + jobId
+		write(type, this.erasedJobWarnings.count(type) == 0, "Dropped a request, because the erased job " + jobId
 				+ " holds its key. If new work must run under that key, free it with Jobs.releaseKeyOf or on the job's page");
 	}
 

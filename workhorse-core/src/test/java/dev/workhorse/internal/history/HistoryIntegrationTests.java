@@ -111,11 +111,11 @@ class HistoryIntegrationTests {
 			this.node.fail("mail", "Rare" + error, 1);
 		}
 		this.node.store();
-		assertThat(storedErrorNames()).isEqualTo(ErrorCounts.MAX_NAMES + 1);
+		assertThat(storedErrorNames()).isEqualTo(ErrorCounts.MAX_ERROR_NAMES + 1);
 		this.node.fail("mail", "Frequent", 7).store();
-		assertThat(storedErrorNames()).isEqualTo(ErrorCounts.MAX_NAMES + 1);
+		assertThat(storedErrorNames()).isEqualTo(ErrorCounts.MAX_ERROR_NAMES + 1);
 		Figures mail = this.history.last(HOUR).byType().get("mail");
-		assertThat(mail.errors()).hasSize(ErrorCounts.MAX_NAMES).containsEntry("Frequent", 7L);
+		assertThat(mail.errors()).hasSize(ErrorCounts.MAX_ERROR_NAMES).containsEntry("Frequent", 7L);
 		assertThat(mail.otherErrors()).isEqualTo(41);
 	}
 

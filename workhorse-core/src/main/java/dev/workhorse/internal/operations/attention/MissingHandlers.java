@@ -22,7 +22,7 @@ final class MissingHandlers {
 
 	String summary(UnhandledType unhandled) {
 		String type = unhandled.type();
-		return (handling(type).isEmpty()) ? "No handler for " + type : "The queue of " + type + " is not served";
+		return (nodesHandling(type).isEmpty()) ? "No handler for " + type : "The queue of " + type + " is not served";
 	}
 
 	String nextStep(UnhandledType unhandled) {
@@ -30,32 +30,32 @@ final class MissingHandlers {
 			return NextStep.NO_WORKER.text();
 		}
 		String type = unhandled.type();
-		List<WorkerNode> handling = handling(type);
+		List<WorkerNode> handling = nodesHandling(type);
 		if (handling.isEmpty()) {
-			return suggestion(type, this.live.stream().map(WorkerNode::types)).map(NextStep.MISSPELT_TYPE::text)
+			return closestKnownName(type, this.live.stream().map(WorkerNode::types)).map(NextStep.MISSPELT_TYPE::text)
 				.orElse(NextStep.NO_HANDLER.text());
 		}
 		String queue = unhandled.queue();
-		return suggestion(queue, handling.stream().map(WorkerNode::queues))
+		return closestKnownName(queue, handling.stream().map(WorkerNode::queues))
 			.map((similar) -> NextStep.MISSPELT_QUEUE.text(queue, similar))
 			.orElse(NextStep.UNSERVED_QUEUE.text(queue));
 	}
 
-	private List<WorkerNode> handling(String type) {
+	private List<WorkerNode> nodesHandling(String type) {
 		return this.live.stream().filter((node) -> node.types().contains(type)).toList();
 	}
 
-	private static Optional<String> suggestion(String name, Stream<List<String>> known) {
+	private static Optional<String> closestKnownName(String name, Stream<List<String>> known) {
 		return known.flatMap(List::stream)
-			.min(Comparator.comparingInt((other) -> distance(name, other)))
-			.filter((nearest) -> distance(name, nearest) <= (name.length() + 3) / 4);
+			.min(Comparator.comparingInt((other) -> editDistance(name, other)))
+			.filter((nearest) -> editDistance(name, nearest) <= (name.length() + 3) / 4);
 	}
 
 	/**
 	 * How many characters have to be inserted, removed or replaced to make one name the
 	 * other.
 	 */
-	private static int distance(String from, String to) {
+	private static int editDistance(String from, String to) {
 		int[] row = new int[to.length() + 1];
 		for (int j = 0; j <= to.length(); j++) {
 			row[j] = j;

@@ -40,7 +40,7 @@ record PreChecks(Instant now, boolean failed, boolean retrying, boolean ready, b
 
 	static PreChecks find(CallerTransaction transaction, boolean sessionsVisible) {
 		return transaction.query((sessionsVisible) ? FIND_PRE_CHECKS : FIND_PRE_CHECKS_WITHOUT_SESSIONS,
-				new MapSqlParameterSource("stalled_ms", StoppedWork.STALLED.toMillis()),
+				new MapSqlParameterSource("stalled_ms", StoppedWork.STALLED_AFTER.toMillis()),
 				(row, index) -> new PreChecks(SqlValues.instant(row, "at"), row.getBoolean("failed"),
 						row.getBoolean("retrying"), row.getBoolean("ready"), row.getBoolean("overdue"),
 						SqlValues.instantOrNull(row, "running_since"), row.getBoolean("chains"),

@@ -32,7 +32,7 @@ final class RecentSuccesses {
 	 */
 	private static final Duration HISTORY_LAG = Duration.ofSeconds(70);
 
-	private static final int MAX_NEARBY = 2_500;
+	private static final int MAX_NEIGHBORING_JOBS_SCANNED = 2_500;
 
 	/**
 	 * The max number of newly failing error groups for which successes are looked up in
@@ -50,14 +50,14 @@ final class RecentSuccesses {
 	/**
 	 * Return the items whose type has fewer successes than expected.
 	 */
-	<T> List<T> missingFor(List<T> items, Function<T, Expected> expectation) {
+	<T> List<T> withTooFewSuccesses(List<T> items, Function<T, ExpectedSuccesses> expectation) {
 		if (items.isEmpty()) {
 			return List.of();
 		}
-		List<Expected> expected = items.stream().map(expectation).toList();
+		List<ExpectedSuccesses> expected = items.stream().map(expectation).toList();
 		MapSqlParameterSource values = new MapSqlParameterSource("types",
-				SqlArrays.of("text", expected, Expected::type))
-			.addValue("successes", SqlArrays.of("bigint", expected, Expected::successes))
+				SqlArrays.of("text", expected, ExpectedSuccesses::type))
+			.addValue("successes", SqlArrays.of("bigint", expected, ExpectedSuccesses::successes))
 			.addValue("since", SqlArrays.of("text", expected, (each) -> each.since().toString()));
 		List<T> missing = new ArrayList<>(items);
 		missing.removeAll(this.transaction.queryMany(FIND_SUCCEEDING_TYPES, values,
@@ -70,21 +70,21 @@ final class RecentSuccesses {
 	 * counts do not cover that time yet, but whose job type has had enough successes
 	 * meanwhile. Those successes are looked up in the jobs themselves.
 	 */
-	List<ErrorGroup> notStoredYetFor(List<ErrorGroup> groups, int successesForEachJob, Instant now) {
+	List<ErrorGroup> newGroupsWithEnoughSuccesses(List<ErrorGroup> groups, int successesForEachJob, Instant now) {
 		Instant since = now.minus(HISTORY_LAG);
 		return groups.stream()
-			.filter((group) -> group.firstAt().isAfter(since) && successesForEachJob * group.jobs() <= MAX_NEARBY)
+			.filter((group) -> group.firstAt().isAfter(since) && successesForEachJob * group.jobs() <= MAX_NEIGHBORING_JOBS_SCANNED)
 			.limit(MAX_NEW_GROUPS)
-			.filter((group) -> hasNearbySuccesses(group, successesForEachJob * group.jobs(), since))
+			.filter((group) -> hasSuccessesAmongNeighboringJobs(group, successesForEachJob * group.jobs(), since))
 			.toList();
 	}
 
-	private boolean hasNearbySuccesses(ErrorGroup group, long successes, Instant since) {
+	private boolean hasSuccessesAmongNeighboringJobs(ErrorGroup group, long successes, Instant since) {
 		MapSqlParameterSource values = new MapSqlParameterSource("job_id", group.latestJob())
 			.addValue("type", group.type())
 			.addValue("successes", successes)
 			.addValue("since", SqlValues.utc(since))
-			.addValue("max_scanned", MAX_NEARBY);
+			.addValue("max_scanned", MAX_NEIGHBORING_JOBS_SCANNED);
 		return !this.transaction.query(FIND_NEARBY_SUCCESSES, values, (row, index) -> true).isEmpty();
 	}
 
@@ -96,7 +96,7 @@ final class RecentSuccesses {
 	 * @param since the latest success must be in this minute or later, or in the last
 	 * three minutes
 	 */
-	record Expected(String type, long successes, Instant since) {
+	record ExpectedSuccesses(String type, long successes, Instant since) {
 	}
 
 }

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-import dev.workhorse.internal.operations.attention.RecentSuccesses.Expected;
+import dev.workhorse.internal.operations.attention.RecentSuccesses.ExpectedSuccesses;
 import dev.workhorse.internal.operations.query.BlockedReasons;
 import dev.workhorse.operations.ErrorGroup;
 
@@ -20,7 +20,7 @@ final class RetryVerdicts {
 	 * Jobs that have been postponed for longer than this are reported as an error, unless
 	 * jobs of their type still succeed.
 	 */
-	static final Duration LONG_POSTPONED = Duration.ofHours(1);
+	static final Duration LONG_POSTPONEMENT = Duration.ofHours(1);
 
 	/**
 	 * The number of retrying jobs with the same error from which the group is examined. A
@@ -32,13 +32,13 @@ final class RetryVerdicts {
 	 * A job type counts as healthy if at least this many of its jobs have recently
 	 * succeeded for each job that is retrying.
 	 */
-	private static final int SUCCESSES_FOR_EACH_RETRY = 20;
+	private static final int MIN_SUCCESSES_PER_RETRYING_JOB = 20;
 
 	/**
 	 * A job that has failed this many attempts is reported as an error, even if other
 	 * jobs of its type succeed.
 	 */
-	private static final int CERTAIN_ATTEMPTS = 5;
+	private static final int ATTEMPTS_REPORTED_AS_ERROR = 5;
 
 	/**
 	 * The error groups that have many jobs or a repeatedly failing job, and whose job
@@ -53,39 +53,39 @@ final class RetryVerdicts {
 	private final List<ErrorGroup> withoutSuccess;
 
 	RetryVerdicts(RecentSuccesses successes, List<ErrorGroup> groups, Instant now) {
-		this.withFewSuccesses = findFewSuccesses(successes, groups, now);
+		this.withFewSuccesses = findGroupsWithFewSuccesses(successes, groups, now);
 		List<ErrorGroup> longPostponed = this.withFewSuccesses.stream()
-			.filter((group) -> group.highestAttempt() == 0 && group.firstAt().isBefore(now.minus(LONG_POSTPONED)))
+			.filter((group) -> group.highestAttempt() == 0 && group.firstAt().isBefore(now.minus(LONG_POSTPONEMENT)))
 			.toList();
-		this.withoutSuccess = successes.missingFor(longPostponed,
-				(group) -> new Expected(group.type(), 1, group.firstAt()));
+		this.withoutSuccess = successes.withTooFewSuccesses(longPostponed,
+				(group) -> new ExpectedSuccesses(group.type(), 1, group.firstAt()));
 	}
 
-	private static List<ErrorGroup> findFewSuccesses(RecentSuccesses successes, List<ErrorGroup> groups, Instant now) {
+	private static List<ErrorGroup> findGroupsWithFewSuccesses(RecentSuccesses successes, List<ErrorGroup> groups, Instant now) {
 		List<ErrorGroup> suspect = groups.stream()
 			.filter((group) -> group.jobs() >= MANY_RETRYING_JOBS || failsRepeatedly(group))
 			.toList();
-		List<ErrorGroup> found = new ArrayList<>(successes.missingFor(suspect,
-				(group) -> new Expected(group.type(), SUCCESSES_FOR_EACH_RETRY * group.jobs(), group.latestAt())));
-		found.removeAll(successes.notStoredYetFor(found, SUCCESSES_FOR_EACH_RETRY, now));
+		List<ErrorGroup> found = new ArrayList<>(successes.withTooFewSuccesses(suspect,
+				(group) -> new ExpectedSuccesses(group.type(), MIN_SUCCESSES_PER_RETRYING_JOB * group.jobs(), group.latestAt())));
+		found.removeAll(successes.newGroupsWithEnoughSuccesses(found, MIN_SUCCESSES_PER_RETRYING_JOB, now));
 		return found;
 	}
 
 	Verdict of(ErrorGroup group) {
 		boolean fewSuccesses = this.withFewSuccesses.contains(group);
-		if (group.highestAttempt() >= CERTAIN_ATTEMPTS || (group.highestAttempt() > 0 && fewSuccesses)
+		if (group.highestAttempt() >= ATTEMPTS_REPORTED_AS_ERROR || (group.highestAttempt() > 0 && fewSuccesses)
 				|| this.withoutSuccess.contains(group)) {
 			return Verdict.BROKEN;
 		}
 		if (failsRepeatedly(group)) {
 			return Verdict.UNLUCKY;
 		}
-		return (fewSuccesses || group.highestPostponements() >= BlockedReasons.MANY_ATTEMPTS) ? Verdict.POSTPONED
+		return (fewSuccesses || group.highestPostponements() >= BlockedReasons.ATTEMPTS_NEEDING_ATTENTION) ? Verdict.POSTPONED
 				: Verdict.NORMAL;
 	}
 
 	private static boolean failsRepeatedly(ErrorGroup group) {
-		return group.highestAttempt() >= BlockedReasons.MANY_ATTEMPTS;
+		return group.highestAttempt() >= BlockedReasons.ATTEMPTS_NEEDING_ATTENTION;
 	}
 
 	/**

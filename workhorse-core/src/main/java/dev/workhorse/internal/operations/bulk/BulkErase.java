@@ -24,10 +24,10 @@ record BulkErase(WakeUps wakeUps) implements BulkOperation {
 	public Changes apply(Session session, Slice slice) {
 		ErasedSlice jobs = new ErasedSlice(session.jdbc(), slice);
 		JobErasure.Erased erased = new JobErasure(session).erase(jobs::stillMatching, slice.audit());
-		return new Changes(jobs.applied(), erased.jobs(), () -> announce(erased.claimed()));
+		return new Changes(jobs.applied(), erased.jobs(), () -> notifyWorkers(erased.claimed()));
 	}
 
-	private void announce(List<UUID> claimed) {
+	private void notifyWorkers(List<UUID> claimed) {
 		claimed.forEach(this.wakeUps::erased);
 		this.wakeUps.linksChanged();
 		this.wakeUps.scheduled(Duration.ZERO);

@@ -26,10 +26,10 @@ record BulkPurge(WakeUps wakeUps) implements BulkOperation {
 		JobRemoval removal = new JobRemoval(session.jdbc(), AuditValues.json(slice.audit()).toString());
 		boolean claimed = removal.requestPurge(slice.ids());
 		int removed = removal.purge(slice.ids());
-		return new Changes(removed, removed, () -> announce(claimed));
+		return new Changes(removed, removed, () -> notifyWorkers(claimed));
 	}
 
-	private void announce(boolean claimed) {
+	private void notifyWorkers(boolean claimed) {
 		if (claimed) {
 			this.wakeUps.revokeClaimsAhead();
 		}

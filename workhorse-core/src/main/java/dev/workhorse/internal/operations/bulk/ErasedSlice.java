@@ -46,11 +46,11 @@ final class ErasedSlice {
 	 * children, that it created before its content was replaced.
 	 */
 	List<UUID> stillMatching() {
-		List<Changed> changed = this.jdbc.query(CHECK_ERASED_JOBS,
+		List<ChangedJob> changed = this.jdbc.query(CHECK_ERASED_JOBS,
 				this.action.values().addValue("ids", SqlArrays.uuid(this.jobIds)),
-				(row, index) -> new Changed(row.getObject("id", UUID.class), row.getBoolean("removed"),
+				(row, index) -> new ChangedJob(row.getObject("id", UUID.class), row.getBoolean("removed"),
 						row.getString("criteria"), SqlValues.ids(row, "heirs")));
-		List<UUID> replaced = changed.stream().filter((job) -> !job.removed()).map(Changed::id).toList();
+		List<UUID> replaced = changed.stream().filter((job) -> !job.removed()).map(ChangedJob::id).toList();
 		this.removed = changed.size() - replaced.size();
 		String criteria = (replaced.isEmpty()) ? null : changed.get(0).criteria();
 		if (criteria != null) {
@@ -59,7 +59,7 @@ final class ErasedSlice {
 		}
 		changed.stream()
 			.filter((job) -> !this.jobIds.contains(job.id()))
-			.map(Changed::remainingRelatives)
+			.map(ChangedJob::remainingRelatives)
 			.forEach(this.remainingRelatives::addAll);
 		return Stream.concat(this.jobIds.stream(), this.remainingRelatives.stream()).toList();
 	}
@@ -72,7 +72,7 @@ final class ErasedSlice {
 		return this.jobIds.size() - this.removed;
 	}
 
-	private record Changed(UUID id, boolean removed, @Nullable String criteria, List<UUID> remainingRelatives) {
+	private record ChangedJob(UUID id, boolean removed, @Nullable String criteria, List<UUID> remainingRelatives) {
 	}
 
 }

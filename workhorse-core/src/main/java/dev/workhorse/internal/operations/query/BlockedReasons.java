@@ -35,7 +35,7 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 public final class BlockedReasons {
 
 	/** After this many failed attempts or postponements, a job needs attention. */
-	public static final int MANY_ATTEMPTS = 3;
+	public static final int ATTEMPTS_NEEDING_ATTENTION = 3;
 
 	private static final SqlStatement FIND_HOLDS = SqlStatement.load(BlockedReasons.class, "find-holds.sql");
 

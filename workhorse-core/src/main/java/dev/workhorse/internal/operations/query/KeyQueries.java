@@ -46,7 +46,7 @@ public final class KeyQueries {
 
 	private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{12,64}");
 
-	private static final Forecast FREE = new Forecast(EnqueueOutcome.ACCEPTED.label(), EnqueueOutcome.ACCEPTED.label());
+	private static final Forecast FREE_KEY_FORECAST = new Forecast(EnqueueOutcome.ACCEPTED.label(), EnqueueOutcome.ACCEPTED.label());
 
 	private final CallerTransaction transaction;
 
@@ -72,7 +72,7 @@ public final class KeyQueries {
 	private static KeyExplanation explain(EnqueueKey key, KeyDigest digest, @Nullable OwnerState owner) {
 		Map<KeyMode, Forecast> forecasts = new EnumMap<>(KeyMode.class);
 		for (KeyMode mode : KeyMode.values()) {
-			forecasts.put(mode, (owner != null) ? forecast(mode, owner) : FREE);
+			forecasts.put(mode, (owner != null) ? forecast(mode, owner) : FREE_KEY_FORECAST);
 		}
 		return new KeyExplanation(key.scope(), key.preview(), digest.text(), (owner != null) ? owner.holder() : null,
 				forecasts);
@@ -88,10 +88,10 @@ public final class KeyQueries {
 		boolean sameMode = mode.label().equals(owner.holder().mode());
 		boolean pending = sameMode && mode == KeyMode.DEBOUNCE && owner.unstarted();
 		if (!owner.holder().live() && !pending) {
-			return FREE;
+			return FREE_KEY_FORECAST;
 		}
 		if (mode == KeyMode.DEBOUNCE) {
-			String answer = (sameMode) ? debounced(owner) : nonReplaceable(NonReplaceableReason.INCOMPATIBLE_KEY_MODE);
+			String answer = (sameMode) ? debounceOutcome(owner) : nonReplaceable(NonReplaceableReason.INCOMPATIBLE_KEY_MODE);
 			return new Forecast(answer, answer);
 		}
 		if (!sameMode) {
@@ -103,7 +103,7 @@ public final class KeyQueries {
 		return new Forecast(repeat, (owner.erased()) ? repeat : "conflict");
 	}
 
-	private static String debounced(OwnerState owner) {
+	private static String debounceOutcome(OwnerState owner) {
 		if (owner.unstarted()) {
 			return (owner.followUp() || owner.holder().live()) ? EnqueueOutcome.REPLACED.label()
 					: nonReplaceable(NonReplaceableReason.WINDOW_ELAPSED_PENDING);
@@ -125,7 +125,7 @@ public final class KeyQueries {
 		EnqueueKey scoped = new EnqueueKey(scopeOrType, key);
 		List<byte[]> hashes = new ArrayList<>();
 		hashes.add(this.hasher.digest(KeySpace.ENQUEUE, scoped).bytes());
-		queues.forEach((queue) -> hashes.add(this.hasher.dedupe(scopeOrType, queue, scoped).bytes()));
+		queues.forEach((queue) -> hashes.add(this.hasher.digestDedupeKey(scopeOrType, queue, scoped).bytes()));
 		return this.transaction.query(FIND_KEYS,
 				new MapSqlParameterSource("hashes", SqlArrays.of("bytea", hashes.toArray())), KeyQueries::liveKey);
 	}

@@ -35,7 +35,7 @@ record ListedRow<T>(T item, boolean matchesFilter, int number, String next) {
 	static final int MAX_SCANNED = 10_000;
 
 	/** The years that are valid in both PostgreSQL and Java. */
-	private static final ValueRange YEARS = ValueRange.of(1970, 9999);
+	private static final ValueRange VALID_YEARS = ValueRange.of(1970, 9999);
 
 	static <T> ListedRow<T> of(ResultSet row, T item, Instant at, UUID id) throws SQLException {
 		return new ListedRow<>(item, row.getBoolean("passes"), row.getInt("row_no"), at + "_" + id);
@@ -60,7 +60,7 @@ record ListedRow<T>(T item, boolean matchesFilter, int number, String next) {
 				int end = Math.max(0, after.indexOf('_'));
 				at = OffsetDateTime.parse(after.substring(0, end));
 				id = UUID.fromString(after.substring(end + 1));
-				YEARS.checkValidValue(at.getYear(), ChronoField.YEAR);
+				VALID_YEARS.checkValidValue(at.getYear(), ChronoField.YEAR);
 			}
 			catch (IllegalArgumentException | DateTimeException ex) {
 				throw new InvalidRequestException("after", "the 'next' cursor from the same list", "something else");

@@ -32,14 +32,14 @@ public final class VacuumBlockers {
 	/**
 	 * Whether the database user may look at other sessions.
 	 */
-	public boolean areVisible() {
+	public boolean mayReadSessions() {
 		return this.transaction
 			.query(MAY_READ_SESSIONS, new MapSqlParameterSource(), (row, index) -> row.getBoolean("allowed"))
 			.get(0);
 	}
 
 	public Optional<VacuumBlocker> findOldest() {
-		if (!areVisible()) {
+		if (!mayReadSessions()) {
 			return Optional.empty();
 		}
 		return this.transaction

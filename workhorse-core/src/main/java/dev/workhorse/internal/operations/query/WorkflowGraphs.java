@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import dev.workhorse.internal.link.LinkQueries;
-import dev.workhorse.internal.operations.query.WorkflowLayout.Fold;
+import dev.workhorse.internal.operations.query.WorkflowLayout.MergedNode;
 import dev.workhorse.internal.operations.query.WorkflowLayout.Vertex;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
@@ -70,7 +70,7 @@ public final class WorkflowGraphs {
 			return row.getBoolean("capped") || index + 1 == this.maxRows;
 		});
 		return (capped.isEmpty()) ? Optional.empty()
-				: Optional.of(new Graph(nodes(layout.fold()), capped.contains(true)));
+				: Optional.of(new Graph(nodes(layout.computeNodes()), capped.contains(true)));
 	}
 
 	private static void add(WorkflowLayout layout, ResultSet row) throws SQLException {
@@ -85,7 +85,7 @@ public final class WorkflowGraphs {
 		}
 	}
 
-	private List<WorkflowGraph.Node> nodes(List<Fold> folds) {
+	private List<WorkflowGraph.Node> nodes(List<MergedNode> folds) {
 		Map<Vertex, Integer> indexes = new HashMap<>();
 		for (int i = 0; i < folds.size(); i++) {
 			for (Vertex vertex : folds.get(i).vertices()) {
@@ -95,7 +95,7 @@ public final class WorkflowGraphs {
 		Map<UUID, WorkflowJob> firsts = this.jobs
 			.describe(folds.stream().flatMap((fold) -> byState(fold).stream()).map((part) -> part.get(0).id).toList());
 		List<WorkflowGraph.Node> nodes = new ArrayList<>();
-		for (Fold fold : folds) {
+		for (MergedNode fold : folds) {
 			List<WorkflowGraph.Part> parts = byState(fold).stream().map((part) -> part(part, firsts)).toList();
 			nodes.add(new Node(fold.stage(), edges(fold, nodes.size(), indexes), parts,
 					fold.common((vertex) -> vertex.type), fold.common((vertex) -> vertex.groupId),
@@ -110,7 +110,7 @@ public final class WorkflowGraphs {
 		return new Part(first.state, vertices.stream().mapToLong((vertex) -> vertex.jobs).sum(), firsts.get(first.id));
 	}
 
-	private static List<List<Vertex>> byState(Fold fold) {
+	private static List<List<Vertex>> byState(MergedNode fold) {
 		return fold.vertices()
 			.stream()
 			.collect(Collectors.groupingBy((vertex) -> vertex.state, LinkedHashMap::new, Collectors.toList()))
@@ -120,7 +120,7 @@ public final class WorkflowGraphs {
 			.toList();
 	}
 
-	private static List<WorkflowGraph.Edge> edges(Fold fold, int index, Map<Vertex, Integer> indexes) {
+	private static List<WorkflowGraph.Edge> edges(MergedNode fold, int index, Map<Vertex, Integer> indexes) {
 		List<Edge> edges = fold.vertices()
 			.stream()
 			.flatMap((vertex) -> vertex.incoming.stream())

@@ -32,7 +32,7 @@ final class WorkflowJobs {
 	private static final SqlStatement DESCRIBE_WORKFLOW_JOBS = SqlStatement.load(WorkflowJobs.class,
 			"describe-workflow-jobs.sql");
 
-	private static final int MAX_MESSAGE = 500;
+	private static final int MAX_MESSAGE_LENGTH = 500;
 
 	private final CallerTransaction transaction;
 
@@ -51,7 +51,7 @@ final class WorkflowJobs {
 		if (!jobIds.isEmpty()) {
 			Map<UUID, List<JobHold>> blockedReasons = blockedReasons(jobIds);
 			MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(jobIds))
-				.addValue("max_message", MAX_MESSAGE);
+				.addValue("max_message", MAX_MESSAGE_LENGTH);
 			query(DESCRIBE_WORKFLOW_JOBS, values, (row, index) -> read(row, blockedReasons))
 				.forEach((job) -> jobs.put(job.id(), job));
 		}
@@ -78,12 +78,12 @@ final class WorkflowJobs {
 
 	private static WorkflowJob read(ResultSet row, Map<UUID, List<JobHold>> blockedReasons) throws SQLException {
 		UUID id = row.getObject("id", UUID.class);
-		return new Described(id, row.getString("queue"), row.getString("type"), JobState.of(row.getString("state")),
+		return new DescribedJob(id, row.getString("queue"), row.getString("type"), JobState.of(row.getString("state")),
 				SqlValues.instant(row, "created_at"), blockedReasons.getOrDefault(id, List.of()),
 				row.getString("error_type"), SqlValues.excerpt(row, "error_message"));
 	}
 
-	private record Described(UUID id, String queue, String type, JobState state, Instant createdAt, List<JobHold> holds,
+	private record DescribedJob(UUID id, String queue, String type, JobState state, Instant createdAt, List<JobHold> holds,
 			@Nullable String errorType, @Nullable String errorMessage) implements WorkflowJob {
 	}
 

@@ -32,7 +32,7 @@ final class WorkflowLayout {
 	 * A layer is the set of jobs at one depth of the graph. Consecutive layers whose jobs
 	 * have the same states are drawn as one stage if there are at least this many.
 	 */
-	private static final int MIN_FOLDED_STEPS = 5;
+	private static final int MIN_LAYERS_TO_MERGE = 5;
 
 	/**
 	 * The properties by which the jobs of a layer are merged into nodes, from the finest
@@ -59,18 +59,18 @@ final class WorkflowLayout {
 	/**
 	 * Compute the nodes of the graph, ordered by stage. Call this method only once.
 	 */
-	List<Fold> fold() {
-		List<List<List<Vertex>>> stages = foldChains(layers());
+	List<MergedNode> computeNodes() {
+		List<List<List<Vertex>>> stages = groupLayersIntoStages(layers());
 		int size = (stages.size() + MAX_STAGES - 1) / MAX_STAGES;
-		List<Fold> folds = new ArrayList<>();
+		List<MergedNode> folds = new ArrayList<>();
 		for (int from = 0; from < stages.size(); from += size) {
 			List<List<Vertex>> layers = stages.subList(from, Math.min(stages.size(), from + size))
 				.stream()
 				.flatMap(List::stream)
 				.toList();
 			List<Vertex> stage = layers.stream().flatMap(List::stream).toList();
-			for (List<Vertex> node : (layers.size() > 1) ? List.of(stage) : foldLayer(stage)) {
-				folds.add(new Fold(from / size, layers.size(), node));
+			for (List<Vertex> node : (layers.size() > 1) ? List.of(stage) : groupLayerIntoNodes(stage)) {
+				folds.add(new MergedNode(from / size, layers.size(), node));
 			}
 		}
 		return folds;
@@ -135,14 +135,14 @@ final class WorkflowLayout {
 
 	// Groups the layers (the jobs at each depth of the graph) into the stages that are
 	// drawn. A long sequence of layers with the same job states becomes a single stage.
-	private static List<List<List<Vertex>>> foldChains(List<List<Vertex>> layers) {
+	private static List<List<List<Vertex>>> groupLayersIntoStages(List<List<Vertex>> layers) {
 		List<List<List<Vertex>>> stages = new ArrayList<>();
 		for (int from = 0; from < layers.size();) {
 			int to = from + 1;
 			while (to < layers.size() && states(layers.get(to)).equals(states(layers.get(from)))) {
 				to++;
 			}
-			if (to - from >= MIN_FOLDED_STEPS) {
+			if (to - from >= MIN_LAYERS_TO_MERGE) {
 				stages.add(layers.subList(from, to));
 			}
 			else {
@@ -157,7 +157,7 @@ final class WorkflowLayout {
 		return layer.stream().map((vertex) -> vertex.state).collect(Collectors.toSet());
 	}
 
-	private static List<List<Vertex>> foldLayer(List<Vertex> layer) {
+	private static List<List<Vertex>> groupLayerIntoNodes(List<Vertex> layer) {
 		// Keep jobs with the same predecessor together, which avoids most edge crossings.
 		List<Vertex> ordered = layer.stream()
 			.sorted(Comparator
@@ -228,7 +228,7 @@ final class WorkflowLayout {
 	 * @param steps how many consecutive levels of jobs (layers) that stage represents
 	 * @param vertices its jobs, in the order of their layers
 	 */
-	record Fold(int stage, int steps, List<Vertex> vertices) {
+	record MergedNode(int stage, int steps, List<Vertex> vertices) {
 
 		<T> @Nullable T common(Function<Vertex, @Nullable T> property) {
 			T first = property.apply(this.vertices.get(0));

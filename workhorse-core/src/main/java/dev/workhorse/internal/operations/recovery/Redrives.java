@@ -74,15 +74,15 @@ public final class Redrives {
 			.toList();
 		MapSqlParameterSource values = values(jobIds, requests, audit).addValue("in_bulk", true);
 		return RecoveryLock.run(session, jobIds,
-				(lock) -> startOver(session, values).stream().filter(Answer::created).map(Answer::deadLetter).toList());
+				(lock) -> createRedriveJobs(session, values).stream().filter(RedriveResult::created).map(RedriveResult::deadLetter).toList());
 	}
 
 	public Redrive redrive(UUID jobId, String requestId, Audit audit) {
 		EnqueueKey request = new EnqueueKey(SCOPE, Bounds.key("requestId", requestId));
 		KeyDigest digest = this.hasher.digest(KeySpace.REDRIVE, request);
 		MapSqlParameterSource values = values(List.of(jobId), List.of(digest), audit).addValue("in_bulk", false);
-		Answer answer = this.transaction.writeMany("redrive a job",
-				(session) -> RecoveryLock.run(session, List.of(jobId), (lock) -> decide(session, jobId, values)));
+		RedriveResult answer = this.transaction.writeMany("redrive a job",
+				(session) -> RecoveryLock.run(session, List.of(jobId), (lock) -> redriveUntilConclusive(session, jobId, values)));
 		UUID job = Objects.requireNonNull(answer.job());
 		if (!jobId.equals(answer.redriveOf())) {
 			throw new EnqueueIdempotencyConflictException(new Conflict(SCOPE, request.preview(), digest.text(),
@@ -98,9 +98,9 @@ public final class Redrives {
 			.addValue("requests", SqlArrays.of("bytea", requests, KeyDigest::bytes));
 	}
 
-	private Answer decide(Session session, UUID jobId, MapSqlParameterSource values) {
+	private RedriveResult redriveUntilConclusive(Session session, UUID jobId, MapSqlParameterSource values) {
 		for (int round = 0; round < RetryRounds.MAX; round++) {
-			Answer answer = startOver(session, values).get(0);
+			RedriveResult answer = createRedriveJobs(session, values).get(0);
 			if (answer.job() != null) {
 				return answer;
 			}
@@ -117,16 +117,16 @@ public final class Redrives {
 		throw new CannotAcquireLockException("Dead letter %s was modified concurrently; try again".formatted(jobId));
 	}
 
-	private List<Answer> startOver(Session session, MapSqlParameterSource values) {
+	private List<RedriveResult> createRedriveJobs(Session session, MapSqlParameterSource values) {
 		SchemaJdbc jdbc = session.jdbc();
-		List<Answer> answers = jdbc.query(REDRIVE_JOBS, values, Answer::read);
-		List<Answer> created = answers.stream().filter(Answer::created).toList();
+		List<RedriveResult> answers = jdbc.query(REDRIVE_JOBS, values, RedriveResult::read);
+		List<RedriveResult> created = answers.stream().filter(RedriveResult::created).toList();
 		if (!created.isEmpty()) {
 			List<UUID> jobs = created.stream().map((answer) -> Objects.requireNonNull(answer.job())).toList();
-			MapSqlParameterSource pairs = JobIds.of(created.stream().map(Answer::deadLetter).toList())
+			MapSqlParameterSource pairs = JobIds.of(created.stream().map(RedriveResult::deadLetter).toList())
 				.addValue("new_ids", SqlArrays.uuid(jobs));
 			jdbc.update(PASS_KEYS_ON, pairs);
-			if (created.stream().anyMatch(Answer::recurs)) {
+			if (created.stream().anyMatch(RedriveResult::recurs)) {
 				jdbc.query(PASS_SCHEDULES_ON, pairs, (row, index) -> true);
 			}
 			jdbc.update(COPY_LINKS, pairs);
@@ -149,11 +149,11 @@ public final class Redrives {
 	 * @param newer the job that has replaced the dead letter
 	 * @param obstacle the name of any other precondition that prevents the redrive
 	 */
-	private record Answer(UUID deadLetter, @Nullable UUID job, @Nullable String queue, boolean recurs, UUID redriveOf,
+	private record RedriveResult(UUID deadLetter, @Nullable UUID job, @Nullable String queue, boolean recurs, UUID redriveOf,
 			boolean wanted, @Nullable UUID newer, @Nullable String obstacle) {
 
-		static Answer read(ResultSet row, int index) throws SQLException {
-			return new Answer(JobIds.read(row, index), row.getObject("job_id", UUID.class), row.getString("queue"),
+		static RedriveResult read(ResultSet row, int index) throws SQLException {
+			return new RedriveResult(JobIds.read(row, index), row.getObject("job_id", UUID.class), row.getString("queue"),
 					row.getBoolean("recurs"), row.getObject("redrive_of", UUID.class), row.getBoolean("wanted"),
 					row.getObject("successor_id", UUID.class), row.getString("obstacle"));
 		}

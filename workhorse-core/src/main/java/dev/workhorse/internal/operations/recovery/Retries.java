@@ -83,7 +83,7 @@ public final class Retries {
 	public Slice retrySlice(Session session, List<UUID> jobIds, Request request) {
 		return RecoveryLock.run(session, jobIds, (lock) -> {
 			List<State> states = states(session.jdbc(), jobIds, request, true);
-			List<UUID> open = open(states);
+			List<UUID> open = retryableIds(states);
 			Set<UUID> inOrder = new LinkedHashSet<>(open);
 			if (!open.isEmpty()) {
 				List<UUID> relatives = lockGroup(session.jdbc(), lock, open, NO_JOB).stream()
@@ -93,12 +93,12 @@ public final class Retries {
 				// transactions that retry them. It is retried with each of them, but
 				// counted only once.
 				Set<UUID> counted = (relatives.isEmpty()) ? Set.of()
-						: repeated(states(session.jdbc(), relatives, request, true));
+						: alreadyRetriedIds(states(session.jdbc(), relatives, request, true));
 				inOrder.addAll(relatives);
 				makeLiveAgain(session, List.copyOf(inOrder), request);
 				inOrder.removeAll(counted);
 			}
-			return new Slice(List.copyOf(inOrder), repeated(states));
+			return new Slice(List.copyOf(inOrder), alreadyRetriedIds(states));
 		});
 	}
 
@@ -114,11 +114,11 @@ public final class Retries {
 		return new Request(HexFormat.of().formatHex(this.hasher.digest(KeySpace.REDRIVE, parts).bytes()), audit);
 	}
 
-	private static List<UUID> open(List<State> states) {
+	private static List<UUID> retryableIds(List<State> states) {
 		return states.stream().filter(State::isOpen).map(State::id).toList();
 	}
 
-	private static Set<UUID> repeated(List<State> states) {
+	private static Set<UUID> alreadyRetriedIds(List<State> states) {
 		return states.stream().filter(State::repeated).map(State::id).collect(Collectors.toSet());
 	}
 

@@ -57,9 +57,9 @@ public final class JobSpans {
 		}
 		boolean capped = moments.stream().filter(Moment::counted).count() > MAX_ROWS;
 		NavigableSet<Instant> stored = steps.stream().map(Span::from).collect(Collectors.toCollection(TreeSet::new));
-		List<Span> phases = Phases.of(Moments.complete(moments), stored, capped);
+		List<Span> phases = SpanBuilder.of(Moments.complete(moments), stored, capped);
 		List<JobSpan> spans = new ArrayList<>(phases);
-		List<Span> own = withStarts(steps, phases).stream().filter((step) -> step.jobId() == null).toList();
+		List<Span> own = withStartTimes(steps, phases).stream().filter((step) -> step.jobId() == null).toList();
 		spans.addAll(own.subList(Math.max(0, own.size() - MAX_ROWS), own.size()));
 		if (steps.size() - own.size() <= maxChildren) {
 			steps.stream().filter((step) -> step.jobId() != null).forEach(spans::add);
@@ -82,7 +82,7 @@ public final class JobSpans {
 	 * handler call in which the step ran, whichever is later. If that call is unknown,
 	 * the step is left unchanged.
 	 */
-	private static List<Span> withStarts(List<Span> steps, List<Span> phases) {
+	private static List<Span> withStartTimes(List<Span> steps, List<Span> phases) {
 		NavigableMap<Instant, Span> runs = new TreeMap<>();
 		phases.stream().filter((span) -> span.kind().equals(Span.RUNNING)).forEach((run) -> runs.put(run.from(), run));
 		List<Span> started = new ArrayList<>();

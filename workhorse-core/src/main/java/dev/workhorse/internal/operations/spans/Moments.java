@@ -19,14 +19,14 @@ final class Moments {
 	 * operator's retry. A fence is normally the time of its claim, but within this margin
 	 * after the retry it cannot be used as that time.
 	 */
-	private static final Duration RETRY_MARGIN = Duration.ofMillis(101);
+	private static final Duration MAX_FENCE_LEAD_AFTER_RETRY = Duration.ofMillis(101);
 
 	/**
 	 * How far a claim's fencing token (fence), read as a time, may be later than the
 	 * claim. The token is the claim time in microseconds, plus one for each further claim
 	 * in the same microsecond.
 	 */
-	private static final Duration FENCE_DRIFT = Duration.ofMillis(1);
+	private static final Duration MAX_FENCE_LEAD = Duration.ofMillis(1);
 
 	private Moments() {
 	}
@@ -37,7 +37,7 @@ final class Moments {
 		for (Moment moment : stored) {
 			int last = moments.size() - 1;
 			Moment before = (last < 0) ? moment : moments.get(last);
-			if (hasStartOf(before, moment)) {
+			if (nextMomentHasStartTimeOf(before, moment)) {
 				moments.set(last, before.with(before.attempt(),
 						(before.startedAt() != null) ? before.startedAt() : moment.startedAt()));
 				moments.add(moment.with(null, null));
@@ -46,10 +46,10 @@ final class Moments {
 				moments.add(moment.with(moment.attempt(), start(moment, fencesMatchClockFrom)));
 			}
 			if (moment.is("retried")) {
-				fencesMatchClockFrom = moment.at().plus(RETRY_MARGIN);
+				fencesMatchClockFrom = moment.at().plus(MAX_FENCE_LEAD_AFTER_RETRY);
 			}
 		}
-		numberSuspensions(moments);
+		fillInAttemptsOfSuspensions(moments);
 		return moments;
 	}
 
@@ -57,7 +57,7 @@ final class Moments {
 	// start time in the second row belongs to the first. A job's last attempt is recorded
 	// twice: as an event, and as the job's outcome. If an operator has retried the job,
 	// the "retried" row has the start time of that outcome.
-	private static boolean hasStartOf(Moment event, Moment next) {
+	private static boolean nextMomentHasStartTimeOf(Moment event, Moment next) {
 		if (next.is("retried") || next.is("failed")) {
 			return event.is("attempt-failed");
 		}
@@ -74,7 +74,7 @@ final class Moments {
 		if (moment.startedAt() != null || fence == null) {
 			return moment.startedAt();
 		}
-		if (fence.isBefore(fencesMatchClockFrom) || fence.isAfter(moment.at().plus(FENCE_DRIFT))) {
+		if (fence.isBefore(fencesMatchClockFrom) || fence.isAfter(moment.at().plus(MAX_FENCE_LEAD))) {
 			return null;
 		}
 		return (fence.isAfter(moment.at())) ? moment.at() : fence;
@@ -83,7 +83,7 @@ final class Moments {
 	// Fills in the attempt number where a job was suspended for a wait. It is the number
 	// of the next attempt that ended, because a suspended attempt resumes under the same
 	// number.
-	private static void numberSuspensions(List<Moment> moments) {
+	private static void fillInAttemptsOfSuspensions(List<Moment> moments) {
 		Integer attempt = null;
 		for (int i = moments.size() - 1; i >= 0; i--) {
 			Moment moment = moments.get(i);

@@ -35,7 +35,7 @@ public final class WaitOutcome {
 	public static AttemptResult of(Attempt attempt, Suspension suspension, @Nullable Throwable thrown,
 			Duration duration) throws Exception {
 		String step = suspension.request().name();
-		boolean rethrown = thrown != null && Causes.include(thrown, suspension);
+		boolean rethrown = thrown != null && Causes.isOrWraps(thrown, suspension);
 		if (attempt.steps().wasRolledBackAtWait()) {
 			if (!rethrown && thrown instanceof Exception failure && isFailedCommit(failure)) {
 				throw failure;

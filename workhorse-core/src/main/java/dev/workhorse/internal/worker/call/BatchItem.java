@@ -173,7 +173,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 	 * Whether the item failed because an earlier statement had aborted the transaction.
 	 */
 	synchronized boolean foundTransactionAborted() {
-		return this.error != null && Rollbacks.foundTransactionAborted(this.error);
+		return this.error != null && Rollbacks.isCausedByAbortedTransaction(this.error);
 	}
 
 	/**

@@ -49,12 +49,12 @@ final class JobTransactionAttribute extends DelegatingTransactionAttribute {
 		}
 		if (AdvisedCall.of(this.method) != null) {
 			return this.call.isStopped()
-					|| (!this.mayHaveFallback && !declares(ex) && this.call.mayRollBackForStep(ex));
+					|| (!this.mayHaveFallback && !declares(ex) && this.call.mayRollBackForFailedStep(ex));
 		}
 		// This is a service that the handler calls. The handler may catch its exception
 		// and rely on its commit, so roll back only if the stop of the job has reached
 		// this code.
-		return this.call.hasStopReachedCodeSince(this.cancellationsSeenBefore);
+		return this.call.wasCodeCutShortByStopSince(this.cancellationsSeenBefore);
 	}
 
 	private boolean hasRuleFor(Throwable ex) {

@@ -50,14 +50,14 @@ public final class Jackson3Compatibility extends ValueDeserializerModifier {
 	public ValueDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription.Supplier bean,
 			ValueDeserializer<?> deserializer) {
 		return (bean.getBeanClass() == Locale.class && deserializer instanceof JDKFromStringDeserializer)
-				? new ValueReader(deserializer, this.values::localeOfJackson2) : deserializer;
+				? new ValueReader(deserializer, this.values::parseLocaleWrittenByJackson2) : deserializer;
 	}
 
 	@Override
 	public KeyDeserializer modifyKeyDeserializer(DeserializationConfig config, JavaType type, KeyDeserializer keys) {
 		boolean standard = keys instanceof JDKKeyDeserializer;
 		if (standard && type.hasRawClass(Locale.class)) {
-			return new KeyReader(keys, this.values::localeOfJackson2);
+			return new KeyReader(keys, this.values::parseLocaleWrittenByJackson2);
 		}
 		return (standard && type.isEnumType()) ? new KeyReader(keys, constants(config, type)) : keys;
 	}

@@ -22,9 +22,9 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * Chooses the advice for each queue whose due jobs start late, from the reason why the
  * queue's first ready job is blocked.
  */
-final class LateCauses {
+final class LateQueueCauses {
 
-	private static final SqlStatement FIND_FIRST_READY = SqlStatement.load(LateCauses.class, "find-first-ready.sql");
+	private static final SqlStatement FIND_FIRST_READY = SqlStatement.load(LateQueueCauses.class, "find-first-ready.sql");
 
 	static final int MAX_QUEUES = 20;
 
@@ -37,7 +37,7 @@ final class LateCauses {
 	 * @param oldest the job to examine instead of the first ready one, for the queues in
 	 * which some ready jobs do not count as late
 	 */
-	LateCauses(CallerTransaction transaction, Jobs jobs, Collection<String> queues, Map<String, UUID> oldest) {
+	LateQueueCauses(CallerTransaction transaction, Jobs jobs, Collection<String> queues, Map<String, UUID> oldest) {
 		this.jobs = jobs;
 		if (queues.isEmpty()) {
 			return;

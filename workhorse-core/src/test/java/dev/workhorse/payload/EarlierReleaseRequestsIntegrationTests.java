@@ -50,7 +50,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * stores that form explicitly, and removes its tag as those releases store none.
  */
 @Tag(Kind.COMPATIBILITY)
-class ReleasedRequestsIntegrationTests {
+class EarlierReleaseRequestsIntegrationTests {
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.frozenAt(Instant.parse("2030-01-01T00:00:00Z"));

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * From the end of that wait to the next claim, the job is queued. If either time is not
  * stored, the span's kind is unknown.
  */
-final class Phases {
+final class SpanBuilder {
 
 	/** The waits that an operator's "run now" ends. */
 	private static final Set<String> TIMED_WAITS = Set.of("scheduled", "backoff", "postponed", "sleep");
@@ -31,7 +31,7 @@ final class Phases {
 
 	private Instant cursor;
 
-	private Phases(List<Moment> moments, NavigableSet<Instant> steps) {
+	private SpanBuilder(List<Moment> moments, NavigableSet<Instant> steps) {
 		this.moments = moments;
 		this.steps = steps;
 		this.accepted = moments.get(0);
@@ -46,8 +46,8 @@ final class Phases {
 	 * @param capped whether earlier state changes are missing
 	 */
 	static List<Span> of(List<Moment> moments, NavigableSet<Instant> steps, boolean capped) {
-		Phases phases = new Phases(moments, steps);
-		phases.awaitRequest();
+		SpanBuilder phases = new SpanBuilder(moments, steps);
+		phases.addWaitsOfOriginalRequest();
 		if (capped) {
 			phases.waits.add(0, new Wait(Span.UNKNOWN, null, null, false));
 		}
@@ -58,7 +58,7 @@ final class Phases {
 	/**
 	 * Add the waits that the original request specified: its delay and its prerequisites.
 	 */
-	private void awaitRequest() {
+	private void addWaitsOfOriginalRequest() {
 		this.waits.add(firstDelay());
 		Moment next = this.moments.get(1);
 		if (next.is("prerequisites")) {
@@ -73,13 +73,13 @@ final class Phases {
 	private void advanceTo(Moment moment) {
 		boolean present = moment.equals(this.moments.get(this.moments.size() - 1)) && moment.open();
 		if (present) {
-			adoptPresentState(moment);
+			correctWaitsFromCurrentState(moment);
 		}
 		if (moment.is("retried")) {
 			add("dead-letter", null, moment.at());
 		}
 		else if (moment.ending() != null || moment.is(Span.RUNNING)) {
-			run(moment);
+			addRunEndingAt(moment);
 		}
 		else {
 			if (moment.is("rescheduled")) {
@@ -87,19 +87,19 @@ final class Phases {
 				// first delay is unknown.
 				this.waits.replaceAll((wait) -> (wait.equals(firstDelay())) ? wait.until(null) : wait);
 			}
-			add((addWaitsUntil(moment.at(), false)) ? queued(moment.at()) : Span.UNKNOWN, null, moment.at());
+			add((addWaitsUntil(moment.at(), false)) ? queuedOrUnknownKind(moment.at()) : Span.UNKNOWN, null, moment.at());
 		}
 		if (present) {
 			leaveLastSpanOpen();
 		}
-		planWaits(moment);
+		updateWaitsAfter(moment);
 	}
 
 	/**
 	 * Correct the end of the pending waits from the live job's current state. That state
 	 * is reliable even if an older node recorded the last result without a due time.
 	 */
-	private void adoptPresentState(Moment now) {
+	private void correctWaitsFromCurrentState(Moment now) {
 		Instant due = now.dueAt();
 		this.waits.replaceAll((wait) -> {
 			if (now.is("waiting")) {
@@ -111,7 +111,7 @@ final class Phases {
 		});
 	}
 
-	private void run(Moment end) {
+	private void addRunEndingAt(Moment end) {
 		Instant start = end.startedAt();
 		boolean known = addWaitsUntil((start != null) ? start : end.at(), true);
 		if (start != null) {
@@ -120,7 +120,7 @@ final class Phases {
 				add(Span.UNKNOWN, null, since);
 				add("postponements", null, start);
 			}
-			add((known) ? queued(start) : Span.UNKNOWN, null, start);
+			add((known) ? queuedOrUnknownKind(start) : Span.UNKNOWN, null, start);
 		}
 		Instant until = (end.at().isAfter(this.cursor)) ? end.at() : this.cursor;
 		this.spans.add(new Span((start != null) ? Span.RUNNING : Span.UNKNOWN, null, end.attempt(), this.cursor, until,
@@ -160,7 +160,7 @@ final class Phases {
 	 * without leaving a row: repeated postponements share one row, and an operator's
 	 * retry or an erasure of the job's data removes the rows of suspensions.
 	 */
-	private String queued(Instant until) {
+	private String queuedOrUnknownKind(Instant until) {
 		Instant step = this.steps.higher(this.cursor);
 		boolean hidesRuns = this.accepted.is("accepted-and-erased") || (step != null && step.isBefore(until))
 				|| this.moments.stream().anyMatch((moment) -> mayHavePostponed(moment, until));
@@ -177,7 +177,7 @@ final class Phases {
 				&& (until.isAfter(since) || this.steps.floor(since) != null);
 	}
 
-	private void planWaits(Moment moment) {
+	private void updateWaitsAfter(Moment moment) {
 		switch (moment.kind()) {
 			case "unbegun" -> {
 			}
@@ -188,7 +188,7 @@ final class Phases {
 			}
 			case "retried" -> {
 				this.waits.clear();
-				awaitRequest();
+				addWaitsOfOriginalRequest();
 			}
 			default -> {
 				this.waits.clear();

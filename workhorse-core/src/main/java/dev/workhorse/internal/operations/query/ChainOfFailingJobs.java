@@ -21,15 +21,15 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * @param keepsFailing whether the failures alone are enough to report the chain, without
  * counting postponements
  */
-public record FailingChain(@Nullable String schedule, String queue, ErrorGroup error, boolean keepsFailing) {
+public record ChainOfFailingJobs(@Nullable String schedule, String queue, ErrorGroup error, boolean keepsFailing) {
 
-	private static final SqlStatement FIND_FAILING_CHAINS = SqlStatement.load(FailingChain.class,
+	private static final SqlStatement FIND_FAILING_CHAINS = SqlStatement.load(ChainOfFailingJobs.class,
 			"find-failing-chains.sql");
 
-	public static List<FailingChain> findAll(CallerTransaction transaction) {
+	public static List<ChainOfFailingJobs> findAll(CallerTransaction transaction) {
 		return transaction.queryMany(FIND_FAILING_CHAINS,
-				new MapSqlParameterSource("min_setbacks", BlockedReasons.MANY_ATTEMPTS),
-				(row, index) -> new FailingChain(row.getString("schedule"), row.getString("queue"),
+				new MapSqlParameterSource("min_setbacks", BlockedReasons.ATTEMPTS_NEEDING_ATTENTION),
+				(row, index) -> new ChainOfFailingJobs(row.getString("schedule"), row.getString("queue"),
 						ErrorGroups.superseded(row), row.getBoolean("keeps_failing")));
 	}
 

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param jobIds the jobs
  * @param startedBy when the last of their attempts started
  */
-record SilentJobs(List<UUID> jobIds, Instant startedBy) implements HangingJobs {
+record JobsWithoutProgress(List<UUID> jobIds, Instant startedBy) implements HangingJobs {
 
-	static @Nullable SilentJobs read(ResultSet row) throws SQLException {
+	static @Nullable JobsWithoutProgress read(ResultSet row) throws SQLException {
 		Instant startedBy = SqlValues.instantOrNull(row, "started_by");
-		return (startedBy != null) ? new SilentJobs(SqlValues.ids(row, "job_ids"), startedBy) : null;
+		return (startedBy != null) ? new JobsWithoutProgress(SqlValues.ids(row, "job_ids"), startedBy) : null;
 	}
 
 }

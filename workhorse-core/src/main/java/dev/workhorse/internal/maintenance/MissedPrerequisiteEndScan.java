@@ -13,12 +13,12 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * dependents. Each call scans the next batch of the prerequisites that dependents are
  * currently waiting for.
  */
-final class MissedEndScan {
+final class MissedPrerequisiteEndScan {
 
-	private static final SqlStatement NOTICE_MISSED_ENDS = SqlStatement.load(MissedEndScan.class,
+	private static final SqlStatement NOTICE_MISSED_ENDS = SqlStatement.load(MissedPrerequisiteEndScan.class,
 			"notice-missed-ends.sql");
 
-	private static final int SLICE = 1_000;
+	private static final int JOBS_PER_CALL = 1_000;
 
 	private static final UUID START = new UUID(0, 0);
 
@@ -26,7 +26,7 @@ final class MissedEndScan {
 
 	void checkNextSlice(SchemaJdbc jdbc) {
 		List<UUID> next = jdbc.query(NOTICE_MISSED_ENDS,
-				new MapSqlParameterSource("after", this.cursor).addValue("max_jobs", SLICE),
+				new MapSqlParameterSource("after", this.cursor).addValue("max_jobs", JOBS_PER_CALL),
 				(row, index) -> row.getObject("job_id", UUID.class));
 		this.cursor = (next.isEmpty()) ? START : next.get(0);
 	}

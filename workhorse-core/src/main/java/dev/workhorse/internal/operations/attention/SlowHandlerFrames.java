@@ -16,17 +16,17 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * Names the stack frames (places) at which slow handlers wait, as the heartbeats of their
  * nodes have stored them. The frames are read once, when the first issue needs them.
  */
-final class Places {
+final class SlowHandlerFrames {
 
-	private static final SqlStatement FIND_PLACES = SqlStatement.load(Places.class, "find-places.sql");
+	private static final SqlStatement FIND_PLACES = SqlStatement.load(SlowHandlerFrames.class, "find-places.sql");
 
-	private static final int MAX_NAMED = 3;
+	private static final int MAX_FRAMES_IN_MESSAGE = 3;
 
 	private final CallerTransaction transaction;
 
-	private @Nullable List<Place> places;
+	private @Nullable List<StackFrameCount> places;
 
-	Places(CallerTransaction transaction) {
+	SlowHandlerFrames(CallerTransaction transaction) {
 		this.transaction = transaction;
 	}
 
@@ -39,26 +39,26 @@ final class Places {
 	String of(String queue, @Nullable String type) {
 		Map<String, Long> jobs = all().stream()
 			.filter((place) -> place.queue().equals(queue) && (type == null || place.type().equals(type)))
-			.collect(Collectors.groupingBy(Place::frames, TreeMap::new, Collectors.summingLong(Place::jobs)));
+			.collect(Collectors.groupingBy(StackFrameCount::frames, TreeMap::new, Collectors.summingLong(StackFrameCount::jobs)));
 		String named = jobs.entrySet()
 			.stream()
 			.sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
-			.limit(MAX_NAMED)
+			.limit(MAX_FRAMES_IN_MESSAGE)
 			.map((place) -> place.getValue() + " × " + place.getKey())
 			.collect(Collectors.joining("; "));
 		return (named.isEmpty()) ? "" : "The handlers are at: " + named + ". ";
 	}
 
-	private List<Place> all() {
+	private List<StackFrameCount> all() {
 		if (this.places == null) {
 			this.places = this.transaction.query(FIND_PLACES, new MapSqlParameterSource(),
-					(row, index) -> new Place(row.getString("queue"), row.getString("type"), row.getString("place"),
+					(row, index) -> new StackFrameCount(row.getString("queue"), row.getString("type"), row.getString("place"),
 							row.getLong("jobs")));
 		}
 		return this.places;
 	}
 
-	private record Place(String queue, String type, String frames, long jobs) {
+	private record StackFrameCount(String queue, String type, String frames, long jobs) {
 	}
 
 }
