@@ -3,7 +3,8 @@ package dev.workhorse.observation;
 import dev.workhorse.Labeled;
 
 /**
- * How a job's wait for its prerequisites or members ended.
+ * How a job's wait for other jobs ended: for its prerequisites or, if it is the callback
+ * of a group, for the members of that group.
  */
 public enum DependentOutcome implements Labeled {
 

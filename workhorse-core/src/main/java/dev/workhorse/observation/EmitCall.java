@@ -46,7 +46,8 @@ public final class EmitCall {
 	}
 
 	/**
-	 * The fields that are stored with the event and its jobs.
+	 * The tracing fields, such as {@code traceparent}, that are stored with the event and
+	 * its jobs.
 	 * @return the fields, in the order in which they were added
 	 */
 	public Map<String, String> traceContext() {

@@ -70,7 +70,7 @@ public final class EnqueueCall {
 	}
 
 	/**
-	 * The fields that are stored with the jobs.
+	 * The tracing fields, such as {@code traceparent}, that are stored with the jobs.
 	 * @return the fields, in the order in which they were added
 	 */
 	public Map<String, String> traceContext() {

@@ -7,16 +7,19 @@ import dev.workhorse.Labeled;
  */
 public enum OccurrenceOutcome implements Labeled {
 
-	/** A job was created for the occurrence. */
+	/** A job was created for the planned run. */
 	STARTED,
 
-	/** One job covers all occurrences that were missed while no node was running. */
+	/**
+	 * One job was created to make up for all planned runs that were missed while no node
+	 * was running.
+	 */
 	CAUGHT_UP,
 
-	/** The occurrence was skipped, because the previous job was still running. */
+	/** The planned run was skipped, because the previous job was still running. */
 	SKIPPED,
 
-	/** No node was running when the occurrence was due, and catching up is disabled. */
+	/** No node was running when the planned run was due, and catching up is disabled. */
 	MISSED,
 
 	/** The next run time could not be computed, so the recurring job is paused. */

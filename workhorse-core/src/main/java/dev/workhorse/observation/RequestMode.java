@@ -10,25 +10,43 @@ public enum RequestMode implements Labeled {
 	/** The request has no key. */
 	NONE,
 
-	/** {@code Queue}: repeats get the original job. */
+	/**
+	 * For {@code Queue.enqueue}: a repeated request with the same key returns the
+	 * original job.
+	 */
 	IDEMPOTENCY,
 
-	/** {@code Queue}: the requests of a window become one job. */
+	/**
+	 * For {@code Queue.enqueue}: all requests with the same key within a time window are
+	 * merged into one job.
+	 */
 	DEBOUNCE,
 
-	/** {@code Queue}: one request is accepted in each window. */
+	/**
+	 * For {@code Queue.enqueue}: only one request with the same key creates a job in each
+	 * time window.
+	 */
 	THROTTLE,
 
-	/** {@code Conductor}: one execution for each key. */
+	/** For {@code Conductor.invoke}: requests with the same key share one job. */
 	DEDUPE,
 
-	/** {@code Conductor}: the last request for a key always runs. */
+	/**
+	 * For {@code Conductor.invoke}: a newer request replaces the earlier job with the
+	 * same key, so the last request always runs.
+	 */
 	LATEST,
 
-	/** {@code Conductor}: one request runs in each fixed time slot. */
+	/**
+	 * For {@code Conductor.invoke}: time is divided into fixed periods, and only one
+	 * request runs in each.
+	 */
 	THROTTLE_SLOT,
 
-	/** {@code Conductor}: the requests of a fixed time slot become one execution. */
+	/**
+	 * For {@code Conductor.invoke}: time is divided into fixed periods, and the requests
+	 * of each period are merged into one job.
+	 */
 	DEBOUNCE_SLOT
 
 }

@@ -13,16 +13,22 @@ public enum RequestOutcome implements Labeled {
 	/** {@code Queue}: the request is a repeat and gets the original job. */
 	REPLAYED,
 
-	/** {@code Queue}: the request replaced the one that was waiting. */
+	/**
+	 * For {@code Queue.enqueue}: a debounced request replaced the payload and options of
+	 * the waiting job with the same key.
+	 */
 	REPLACED,
 
 	/**
-	 * {@code Queue}: a debounced request came too late, or its key is in use in another
-	 * mode.
+	 * For {@code Queue.enqueue}: a debounced request changed nothing, because the job
+	 * with its key can no longer be replaced, or the key is in use in another mode.
 	 */
 	NON_REPLACEABLE,
 
-	/** {@code Queue}: a throttled repeat within the window. */
+	/**
+	 * For {@code Queue.enqueue}: a throttled request created no job, because its key
+	 * already has one in the current time window.
+	 */
 	COALESCED,
 
 	/**
@@ -31,21 +37,30 @@ public enum RequestOutcome implements Labeled {
 	 */
 	CONFLICT,
 
-	/** {@code Conductor}: a new execution was created. */
+	/** For {@code Conductor.invoke}: a new job was created. */
 	CREATED,
 
-	/** {@code Conductor}: the waiting execution has the new payload and options. */
+	/**
+	 * For {@code Conductor.invoke}: a job with the same key was still waiting, and now
+	 * has the payload and options of this request.
+	 */
 	UPDATED,
 
-	/** {@code Conductor}: a new execution replaced a started one. */
+	/**
+	 * For {@code Conductor.invoke}: a new job replaced the job with the same key, which
+	 * had already started.
+	 */
 	SUPERSEDED,
 
-	/** {@code Conductor}: the key's execution had already finished, and nothing runs. */
+	/**
+	 * For {@code Conductor.invoke}: the job with the same key had already finished, so
+	 * nothing runs.
+	 */
 	RETAINED,
 
 	/**
-	 * {@code Conductor}: the request was dropped, because its time slot already had an
-	 * execution.
+	 * For {@code Conductor.invoke}: the request was dropped, because a job already exists
+	 * for the same throttle period.
 	 */
 	THROTTLED,
 

@@ -67,7 +67,7 @@ public interface BulkProgress {
 	/**
 	 * How many of the selected jobs were left alone, because they were replaced or the
 	 * action no longer applied to them. For a purge, the count includes jobs that a node
-	 * had already claimed ahead of running them. That node removes those jobs unless they
+	 * had already claimed, but only prefetched. That node removes those jobs unless they
 	 * have started.
 	 * @return the count
 	 */
@@ -86,9 +86,9 @@ public interface BulkProgress {
 	}
 
 	/**
-	 * Name the recurring jobs that an erasure leaves in place: those that match its
-	 * search, and those that created the erased jobs. Remove these recurring jobs, or
-	 * they will store the data again.
+	 * Name the recurring jobs that erasing the jobs' data leaves in place: those that
+	 * match the search, and those that created the erased jobs. Remove these recurring
+	 * jobs, or they will store the data again.
 	 * @return the first 100 names from {@link Jobs#erase} or from preparing an erasure,
 	 * and otherwise none
 	 */
@@ -97,9 +97,10 @@ public interface BulkProgress {
 	}
 
 	/**
-	 * Count the jobs that an erasure does not erase, although they may contain its search
-	 * text. Examples are the jobs of {@code customer:77-2} in a search for
-	 * {@code customer:77}, and jobs with the searched name inside Chinese text.
+	 * Count the near matches of an erasure: jobs that may contain the search text, but
+	 * whose data is not erased because the match is uncertain. Examples are the jobs of
+	 * {@code customer:77-2} in a search for {@code customer:77}, and jobs with the
+	 * searched name inside Chinese text.
 	 * @return the count from {@link Jobs#erase} or from preparing an erasure, and
 	 * otherwise 0
 	 */
@@ -108,8 +109,10 @@ public interface BulkProgress {
 	}
 
 	/**
-	 * Return the ids of the {@link #lookalikes()}. Check these jobs, and use
-	 * {@link JobSearch#among} to erase those that belong to the person.
+	 * Return the ids of the {@link #lookalikes()}: jobs that may contain the search text,
+	 * but whose data is not erased because the match is uncertain. Check these jobs, and
+	 * use {@link JobSearch#among} to erase those that do hold the data that you want to
+	 * remove.
 	 * @return the newest 100 ids from {@link Jobs#erase} or from preparing an erasure,
 	 * and otherwise none
 	 */
@@ -118,8 +121,9 @@ public interface BulkProgress {
 	}
 
 	/**
-	 * List the keys that the erased jobs keep. After the erasure, a request with one of
-	 * these keys stores nothing. Release any key that other people's requests also use.
+	 * List the keys, such as idempotency keys, that stay reserved by jobs whose data is
+	 * erased. After the erasure, a request with one of these keys creates no job. Release
+	 * any key that requests for other people also use.
 	 * @return the first 100 keys from {@link Jobs#erase} or from preparing an erasure,
 	 * with idempotency keys last, and otherwise none
 	 */
@@ -128,7 +132,8 @@ public interface BulkProgress {
 	}
 
 	/**
-	 * Return a few of the jobs that an erasure has selected, to check before you proceed.
+	 * Return a few of the jobs whose data the action will erase, to check before you
+	 * proceed.
 	 * @return up to three ids from {@link Jobs#erase} or from preparing an erasure, and
 	 * otherwise none
 	 */

@@ -5,7 +5,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A child, as its parent lists it. Only Workhorse implements this interface.
+ * A child job, as shown in the diagnosis of the job that started it. Only Workhorse
+ * implements this interface.
  */
 public interface ChildJob {
 
@@ -29,13 +30,13 @@ public interface ChildJob {
 
 	/**
 	 * Return the class of the exception that the child failed with.
-	 * @return the class name, or {@code null}
+	 * @return the class name, or {@code null} if the child has no error
 	 */
 	@Nullable String errorType();
 
 	/**
 	 * Return the message of the exception that the child failed with.
-	 * @return the message, or {@code null}
+	 * @return the message, or {@code null} if there is none
 	 */
 	@Nullable String errorMessage();
 

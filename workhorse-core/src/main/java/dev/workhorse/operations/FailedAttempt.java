@@ -42,7 +42,8 @@ public interface FailedAttempt {
 	List<String> log();
 
 	/**
-	 * Return how many earlier lines did not fit.
+	 * Return how many of the attempt's earliest log lines were dropped, because the
+	 * stored log has a size limit.
 	 * @return the number of lines
 	 */
 	long droppedLines();

@@ -34,11 +34,13 @@ public record KeyExplanation(String scope, String preview, String digest, @Nulla
 	}
 
 	/**
-	 * The answer to a request: an outcome, {@code conflict}, or
+	 * The predicted outcome of a new request with the key: the label of an enqueue
+	 * outcome such as {@code accepted}, or {@code conflict}, or
 	 * {@code non-replaceable/<reason>}.
 	 *
-	 * @param sameRequest the answer to an equivalent request
-	 * @param otherRequest the answer to a different one
+	 * @param sameRequest the outcome if the request has the same content as the one that
+	 * holds the key
+	 * @param otherRequest the outcome if its content differs
 	 */
 	public record Forecast(String sameRequest, String otherRequest) {
 

@@ -16,7 +16,8 @@ public class NotADeadLetterException extends WorkhorseException {
 	private final @Nullable UUID newerJob;
 
 	/**
-	 * The reason why the dead letter cannot run again, if the reason is not a newer job.
+	 * Why the dead letter cannot run again; {@code null} if the job is not a dead letter,
+	 * or a newer job has replaced it.
 	 */
 	private final @Nullable RecoveryObstacle obstacle;
 

@@ -96,7 +96,7 @@ public final class QueueLimits {
 	}
 
 	/**
-	 * Fill in the limits that are not set.
+	 * Return a copy in which each limit that is not set is taken from {@code other}.
 	 * @param other the limits to fall back on
 	 * @return the combined limits
 	 */

@@ -59,8 +59,8 @@ public interface QueueTuning {
 		Audit audit();
 
 		/**
-		 * The new override.
-		 * @return the limits; none is set for a reset
+		 * The limits that the operator set with this change.
+		 * @return the limits; all are unset if the change removed the override
 		 */
 		QueueLimits limits();
 

@@ -10,8 +10,8 @@ import dev.workhorse.Labeled;
 public enum RecoveryObstacle implements Labeled {
 
 	/**
-	 * The job is a child that is cancelled with its parent, and the parent was cancelled
-	 * or purged.
+	 * The job is a child that was started with {@code cancelWithParent}, and its parent
+	 * was cancelled or purged.
 	 */
 	PARENT_CANCELLED("its parent was cancelled or purged; dismiss it, or enqueue the work again"),
 
@@ -27,12 +27,16 @@ public enum RecoveryObstacle implements Labeled {
 			+ "dismiss it, or redrive it, which repeats all steps and children"),
 
 	/**
-	 * The job, or a related job, has a failure job that has not finished or has failed.
+	 * The job that runs the failure handler for this job, or for a related job, has not
+	 * finished or has failed.
 	 */
 	FAILURE_JOB_OPEN("its failure job, or that of a relative, has not finished; "
 			+ "wait for that job or cancel it, and if it has failed, retry or dismiss it"),
 
-	/** The job is a failure job that was dismissed or redriven. */
+	/**
+	 * The job runs the failure handler of another job, and was dismissed or already run
+	 * again as a new job.
+	 */
 	FAILURE_JOB_CLOSED("it is a failure job that was dismissed or redriven, so its dead letter may have run again; "
 			+ "finish its work by hand"),
 

@@ -24,7 +24,8 @@ public interface SearchStep {
 	@Nullable String next();
 
 	/**
-	 * How many jobs this step scanned.
+	 * How many jobs this step (one page of the search) has examined, whether or not they
+	 * matched.
 	 * @return at most 10,000
 	 */
 	int scanned();

@@ -20,7 +20,8 @@ public interface PayloadMember {
 
 	/**
 	 * Return the type that the member is read as.
-	 * @return the type, or {@code Object.class} if the member has a format of its own
+	 * @return the type, or {@code Object.class} if the member has a custom JSON format or
+	 * deserializer
 	 */
 	Type type();
 
@@ -59,8 +60,8 @@ public interface PayloadMember {
 	}
 
 	/**
-	 * Return a hint for the person who fills in the member.
-	 * @return the hint, by default {@code null}
+	 * Return help text for a person who enters the member's value in a form.
+	 * @return the help text, or {@code null} if there is none, which is the default
 	 */
 	default @Nullable String description() {
 		return null;

@@ -46,7 +46,8 @@ public final class TypeIds {
 	}
 
 	/**
-	 * Remove the prefixed type ids.
+	 * Remove the polymorphic type ids that Workhorse has added to the JSON under names
+	 * that start with its prefix.
 	 * @param json the JSON text
 	 * @return the JSON as Jackson alone writes it
 	 */
@@ -55,8 +56,9 @@ public final class TypeIds {
 	}
 
 	/**
-	 * Read JSON with its prefixed type ids restored if the type needs them, and removed
-	 * otherwise.
+	 * Read JSON that may contain polymorphic type ids under Workhorse's prefixed names.
+	 * If the declared type needs type ids, they get their original names back; otherwise
+	 * they are removed.
 	 * @param json the stored JSON text
 	 * @param type the declared type
 	 * @param reader reads plain JSON as that type
@@ -79,9 +81,10 @@ public final class TypeIds {
 				throw ex;
 			}
 			try {
-				// Try the other form. A Jackson mix-in may need the type ids although no
-				// annotation was found, or the annotation that was found may belong to
-				// other values.
+				// Try again the opposite way: with the type ids if they were removed, and
+				// without them if they were kept. A Jackson mix-in may need the type ids
+				// although no annotation was found, or the annotation that was found may
+				// belong to other values.
 				return reader.apply((declared.isEmpty()) ? restore(json) : remove(json));
 			}
 			catch (PayloadException second) {

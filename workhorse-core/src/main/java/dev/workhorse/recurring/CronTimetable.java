@@ -120,8 +120,9 @@ final class CronTimetable implements Timetable {
 		ZoneRules rules = zone.getRules();
 		ZoneOffsetTransition begin = rules.previousTransition(after.plusNanos(1));
 		ZoneOffsetTransition end = rules.nextTransition(after);
-		// A local time that the last change skipped runs after the gap, so it competes
-		// with the ordinary times that follow.
+		// If the last daylight saving change skipped an hour, a run planned in that hour
+		// is shifted to after it. Compare that run with the regular ones, and take the
+		// earliest.
 		Instant shiftedByGap = (begin != null && begin.isGap()) ? next(after, begin.getOffsetBefore(), null, begin)
 				: null;
 		Instant next = earlier(shiftedByGap, next(after, rules.getOffset(after), begin, end));
@@ -149,16 +150,16 @@ final class CronTimetable implements Timetable {
 	}
 
 	/**
-	 * The first local time that may run with the offset that applies after a daylight
-	 * saving change.
+	 * The first local time that is converted to an instant with the new UTC offset of a
+	 * daylight saving change.
 	 */
 	private LocalDateTime firstLocalTimeAfter(ZoneOffsetTransition change) {
 		return (this.everyHour || change.isGap()) ? change.getDateTimeAfter() : change.getDateTimeBefore();
 	}
 
 	/**
-	 * The first local time that may no longer run with the offset that applied before a
-	 * daylight saving change.
+	 * The exclusive end of the local times that are converted to instants with the old
+	 * UTC offset of a daylight saving change.
 	 */
 	private LocalDateTime endOfLocalTimesBefore(ZoneOffsetTransition change) {
 		return (this.everyHour || change.isOverlap()) ? change.getDateTimeBefore() : change.getDateTimeAfter();

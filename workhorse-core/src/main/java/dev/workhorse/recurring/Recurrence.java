@@ -147,7 +147,7 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	}
 
 	/**
-	 * Choose whether an occurrence runs even if the previous one has not ended.
+	 * Choose whether a planned run starts even if the previous run has not ended.
 	 * @param overlap whether they may overlap; default {@code false}
 	 * @return a changed copy
 	 * @throws InvalidRequestException if runs with a fixed delay are to overlap
@@ -162,7 +162,7 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	}
 
 	/**
-	 * Choose whether one job makes up for the occurrences that were missed while no node
+	 * Choose whether one job makes up for the planned runs that were missed while no node
 	 * ran.
 	 * <p>
 	 * Without catching up, a run that is more than a minute late is dropped. The period
@@ -287,7 +287,7 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	}
 
 	/**
-	 * Whether occurrences may overlap.
+	 * Whether a run may start while the previous run has not ended.
 	 * @return whether they may
 	 */
 	public boolean overlap() {
@@ -295,7 +295,8 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	}
 
 	/**
-	 * Whether missed occurrences are made up for.
+	 * Whether one job makes up for the planned runs that were missed while no node was
+	 * running.
 	 * @return whether they are
 	 */
 	public boolean catchUp() {

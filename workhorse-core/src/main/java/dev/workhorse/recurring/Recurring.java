@@ -103,15 +103,15 @@ public @interface Recurring {
 	String store() default "";
 
 	/**
-	 * Whether an occurrence runs even if the previous one has not ended. Without overlap,
-	 * a new occurrence is skipped if the previous one is running, and replaces the
-	 * previous one if that is still waiting to run.
+	 * Whether a planned run starts even if the previous run has not ended. Without
+	 * overlap, a new run is skipped if the previous one is running, and replaces the
+	 * previous one if that is still waiting to start.
 	 * @return whether occurrences may overlap
 	 */
 	boolean overlap() default false;
 
 	/**
-	 * Whether one job makes up for the occurrences that were missed while no node ran.
+	 * Whether one job makes up for the planned runs that were missed while no node ran.
 	 * @return whether to catch up
 	 */
 	boolean catchUp() default true;

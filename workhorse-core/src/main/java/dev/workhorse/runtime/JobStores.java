@@ -11,26 +11,28 @@ import org.jspecify.annotations.Nullable;
  * {@link WorkhorseBuilder#stores(JobStores)}.
  * <p>
  * A starting node waits until each store is created or upgraded, but only ten seconds for
- * a database that does not answer, and fails only if all stores do. Stores that share a
- * name or a schema do not start. A new store with the database and schema names of a
- * running one may wait while that one's database is down.
+ * a database that does not answer. Startup fails only if all stores fail. Stores that
+ * share a name or a schema do not start. If a new store has the same database name and
+ * schema name as a running one, it may not start while the database of the running one is
+ * down.
  * <p>
  * An {@code afterCommit} that enqueues for another store takes a second connection, so
  * stores that do this for each other can time out with full pools and lose those jobs.
- * Stages of {@code awaitAsync} have no tenant.
+ * Callbacks on the future of {@code awaitAsync} run without a current tenant.
  * <p>
  * Each worker connection caches query plans for every store. If a database hangs while
- * its handlers hold every slot of a queue, other stores wait about three seconds plus one
- * poll interval. To keep slots free, override each store's concurrency. The list of
- * stores waits 900 ms at most, and shows the previous answer of a slower store. Health
- * and meters reuse the issues of an idle store for a minute, and its counts for 15
- * minutes.
+ * its handlers occupy every thread of a queue, other stores wait about three seconds plus
+ * one poll interval. To keep threads free, override each store's concurrency. The
+ * overview of stores waits at most 900 ms for their figures, and shows the previous
+ * figures of a slower store. Health and meters reuse the issues of an idle store for a
+ * minute, and its counts for 15 minutes.
  */
 public interface JobStores {
 
 	/**
-	 * List the stores. Called at startup, every ten seconds, for an unknown store and by
-	 * {@link Workhorse#refreshStores()}. If it fails, the stores stay as they are.
+	 * List the stores. Called at startup, every ten seconds, when a call names an unknown
+	 * store, and by {@link Workhorse#refreshStores()}. If it fails, the stores stay as
+	 * they are.
 	 * @return the stores, with the same {@code DataSource} instances on each call
 	 */
 	Collection<JobStore> all();
@@ -42,9 +44,9 @@ public interface JobStores {
 	@Nullable String current();
 
 	/**
-	 * Make a store the current one, call the work on this thread, and restore the
-	 * previous state. It surrounds each handler with its interceptors and its
-	 * transaction.
+	 * Set the current tenant to that of the given store, call the work on this thread,
+	 * and restore the previous tenant. Workhorse wraps each handler call in this method,
+	 * including its interceptors and its transaction.
 	 * @param <T> the type of the result
 	 * @param store the name of the store
 	 * @param work the work

@@ -5,13 +5,16 @@ package dev.workhorse.runtime;
  */
 public enum SchemaMode {
 
-	/** Create it, or bring it up to date. */
+	/** Create the schema, or upgrade it to the current version. */
 	MIGRATE,
 
-	/** Check that it is up to date, and fail otherwise. */
+	/** Check that the schema is up to date, and fail at startup otherwise. */
 	VALIDATE,
 
-	/** Leave it alone. The start fails only if it exists and is too old or too new. */
+	/**
+	 * Neither create nor upgrade the schema. Startup fails only if the schema exists and
+	 * its version is too old or too new.
+	 */
 	NONE
 
 }

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens one declared store: prepares its schema and starts it, and retries until that
- * succeeds.
+ * Opens one of the job stores that the application declares: prepares its schema and
+ * starts it, and retries until that succeeds.
  */
 final class ServedStore {
 
@@ -29,7 +29,10 @@ final class ServedStore {
 	/** How long a request waits for the store's migration. */
 	private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
-	/** A longer start counts as failing, because its database may hang. */
+	/**
+	 * A job store that is still starting after this time is reported as having a problem,
+	 * because its database may hang.
+	 */
 	private static final Duration MAX_START = Duration.ofMinutes(1);
 
 	final JobStore declaration;
@@ -39,8 +42,9 @@ final class ServedStore {
 	final StoreRuntime runtime;
 
 	/**
-	 * Why the store's declaration is refused, or {@code null}. A corrected declaration
-	 * gets a new instance of this class.
+	 * Why this job store must not start, such as another store with the same name or
+	 * schema, or {@code null} if there is no conflict. A corrected declaration gets a new
+	 * instance of this class.
 	 */
 	final @Nullable String conflict;
 
@@ -159,8 +163,9 @@ final class ServedStore {
 	}
 
 	/**
-	 * Wait for the end of the first try to start.
-	 * @return whether it has ended
+	 * Wait until the first try to start this job store has succeeded or failed, or until
+	 * the deadline.
+	 * @return whether that try has finished
 	 */
 	boolean awaitFirstTry(long deadline) {
 		try {
@@ -173,8 +178,8 @@ final class ServedStore {
 	}
 
 	/**
-	 * Whether the first try to start is creating or upgrading the schema, or waits for a
-	 * node that does.
+	 * Whether this job store is being started for the first time, and is creating or
+	 * upgrading its schema, or waiting for another node to do so.
 	 */
 	boolean isUpgrading() {
 		return this.tried.getCount() > 0 && this.runtime.isUpgrading();

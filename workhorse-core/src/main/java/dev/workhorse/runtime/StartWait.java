@@ -28,7 +28,10 @@ final class StartWait {
 
 	private final List<ServedStore> stores;
 
-	/** The databases that have been upgrading a store since the last review. */
+	/**
+	 * The databases in which a schema upgrade was seen running since the last periodic
+	 * check of whether to keep waiting.
+	 */
 	private final Set<StoreDatabase> upgrading = new HashSet<>();
 
 	StartWait(List<ServedStore> stores) {
@@ -36,7 +39,8 @@ final class StartWait {
 	}
 
 	/**
-	 * Wait ten seconds at most.
+	 * Wait until each job store has started or failed to start, but for ten seconds at
+	 * most.
 	 */
 	void briefly() {
 		long deadline = System.nanoTime() + PATIENCE.toNanos();
@@ -44,9 +48,9 @@ final class StartWait {
 	}
 
 	/**
-	 * Also wait for as long as a database answers and upgrades stores, because those
-	 * cannot serve requests yet. The other stores of that database may be queued behind
-	 * them.
+	 * Wait for the job stores to start. Wait beyond the usual ten seconds as long as a
+	 * database responds and is upgrading the schema of a store, because that store cannot
+	 * serve requests yet. The other stores of that database may be queued behind it.
 	 */
 	void includingUpgrades() {
 		List<ServedStore> starting = new ArrayList<>(this.stores);

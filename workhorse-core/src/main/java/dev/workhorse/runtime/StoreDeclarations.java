@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the event subscriptions and failure handlers that this node's handlers declare,
- * and reviews them while the node runs.
+ * and periodically compares the stored ones with the handlers while the node runs.
  */
 final class StoreDeclarations {
 
@@ -37,8 +37,9 @@ final class StoreDeclarations {
 	}
 
 	/**
-	 * Declare the failure handlers before the worker starts. If this ran in the
-	 * background, a job that failed meanwhile would get no failure job.
+	 * Store which job types have a failure handler, before the worker starts. If this ran
+	 * in the background, the failure handler would not be run for a job that failed
+	 * meanwhile.
 	 * @param reachable whether the database has answered during this start
 	 */
 	void declareFailureHandlers(Collection<HandlerDefinition> handlers, boolean reachable) {
@@ -48,8 +49,10 @@ final class StoreDeclarations {
 	}
 
 	/**
-	 * Compare the stored declarations with this node's handlers. Only a worker that can
-	 * tell which other nodes are gone may restore its own declarations.
+	 * Compare the event subscriptions and failure handlers in the database with those
+	 * that this node's handlers declare. The node may write its own version back only if
+	 * its heartbeats have been reaching the database, because only then can it tell which
+	 * other nodes are dead.
 	 * @param worker this node's worker, {@code null} if the store is not started
 	 */
 	void review(Collection<HandlerDefinition> handlers, @Nullable WorkerPool worker) {

@@ -9,11 +9,13 @@ import java.util.Set;
 import javax.sql.DataSource;
 
 /**
- * One answer of {@link JobStores#all()}.
+ * The job stores that one call of {@link JobStores#all()} returned, and the conflicts
+ * among them.
  *
  * @param stores the distinct declarations
- * @param conflicts why a store must not start, by its name. Both sides of a conflict are
- * listed, because choosing one could run a tenant's jobs as another.
+ * @param conflicts why a store must not start, by its name. If two stores have the same
+ * name or schema, both are listed, because starting either could run one tenant's jobs as
+ * another tenant.
  */
 record StoreListing(Set<JobStore> stores, Map<String, String> conflicts) {
 

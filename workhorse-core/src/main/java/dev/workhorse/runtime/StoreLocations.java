@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 
 /**
- * Refuses a store whose {@code DataSource} points to the schema of another store. The id
- * of a database changes with a restart or a failover. So if two stores have the same
- * database and schema names, the id of the earlier one is read again.
+ * Refuses to start a job store that would use the same schema of the same database as
+ * another store, even through a different {@code DataSource}. Databases are compared by
+ * an id, which changes with a restart or a failover. So if two stores have the same
+ * database and schema names, the id of the earlier store's database is read again.
  */
 final class StoreLocations {
 
@@ -29,7 +30,8 @@ final class StoreLocations {
 	}
 
 	/**
-	 * Reserve the schema of a store for it, unless an earlier store has it.
+	 * Reserve a job store's schema for that store, or throw if another store has already
+	 * reserved the same schema of the same database.
 	 */
 	void claim(ServedStore store) {
 		Claim claim = new Claim(store, this.settings.schemaOf(store.declaration), store.database.guard.identify(),
@@ -48,13 +50,15 @@ final class StoreLocations {
 			return store.database.guard.cluster();
 		}
 		catch (DataAccessException ex) {
-			// The privilege to read the cluster id may have been revoked.
+			// Treat the id of the PostgreSQL cluster as unknown. The privilege to read it
+			// may have been revoked.
 			return null;
 		}
 	}
 
 	/**
-	 * Add a claim, and return the earlier ones with the same names.
+	 * Add a job store's reservation of its schema, and return the reservations of other
+	 * stores that have the same database name and schema name.
 	 */
 	private synchronized List<Claim> add(Claim claim) {
 		release(claim.store());

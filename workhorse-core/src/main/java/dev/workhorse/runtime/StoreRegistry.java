@@ -21,8 +21,9 @@ import dev.workhorse.internal.worker.NodeWorker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds and removes the stores of this node to match the application's list. No database
- * is accessed while this object's monitor is held, except on a manual node.
+ * Adds and removes the job stores of this node to match the application's list. No
+ * database is accessed while this object's monitor is held, except in manual mode, where
+ * jobs run on the caller's thread.
  */
 final class StoreRegistry {
 
@@ -82,7 +83,9 @@ final class StoreRegistry {
 		}
 		this.appliedListing = listing;
 		for (ServedStore store : all()) {
-			// a store that was added before a conflict arose keeps running
+			// Reopen a store that was refused, if its conflict (a duplicate name or
+			// schema) has changed or is gone. A store that was added before a conflict
+			// arose keeps running.
 			boolean conflictChanged = store.conflict != null
 					&& !store.conflict.equals(declared.conflicts().get(store.name()));
 			if (conflictChanged || !declared.stores().contains(store.declaration)) {
@@ -127,7 +130,8 @@ final class StoreRegistry {
 
 	synchronized void start(NodeWorker node) {
 		if (this.stopped) {
-			// stores that were used after a stop have no worker pool
+			// Discard the job stores that requests opened while the node was stopped,
+			// because they lack the worker's connection pool.
 			this.stores.clear();
 			this.databases.clear();
 			this.stopped = false;
@@ -137,7 +141,8 @@ final class StoreRegistry {
 	}
 
 	/**
-	 * Stop running jobs, and keep the stores for callers.
+	 * Stop the workers of all job stores, but keep the stores open, so that callers can
+	 * still enqueue jobs and wait for results.
 	 */
 	void stopWorkers(Duration grace) {
 		synchronized (this) {
@@ -177,7 +182,8 @@ final class StoreRegistry {
 		});
 	}
 
-	// Each on its own thread, so that their grace periods overlap.
+	// Stop each job store on its own thread, so that the stores' grace periods run at the
+	// same time.
 	private void stopInBackground(Runnable stop) {
 		this.stops.removeIf(CompletableFuture::isDone);
 		this.stops
@@ -190,8 +196,8 @@ final class StoreRegistry {
 	private synchronized List<StoreDatabase> forget(ServedStore store) {
 		this.closing.remove(store);
 		if (this.stopping && this.closing.isEmpty()) {
-			// Forget the stores only now, because a running handler could still enqueue
-			// in any of them.
+			// Clear the job stores only after the last one has stopped, because until
+			// then a running handler could still enqueue in any of them.
 			this.stores.clear();
 		}
 		this.locations.release(store);

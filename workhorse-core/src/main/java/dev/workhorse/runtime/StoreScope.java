@@ -11,9 +11,10 @@ import dev.workhorse.observation.WorkhorseInterceptor;
 import org.slf4j.MDC;
 
 /**
- * Runs handlers and other work as the tenant of a store.
+ * Runs handlers and other work with the application's current tenant set to the tenant
+ * that owns a job store.
  *
- * @param stores the application's declaration
+ * @param stores the application's job stores, which also set the tenant
  * @param name the name of the store
  */
 record StoreScope(JobStores stores, String name) implements WorkhorseInterceptor {
@@ -29,7 +30,8 @@ record StoreScope(JobStores stores, String name) implements WorkhorseInterceptor
 
 	@Override
 	public <T> T aroundAttempt(JobContext job, Map<String, String> traceContext, Callable<T> proceed) throws Exception {
-		// the attempt restores the logging context
+		// No need to remove this entry: the code that runs the attempt restores the MDC
+		// afterwards.
 		MDC.put(StoreLoops.MDC_KEY, this.name);
 		handling.set(this.name);
 		try {

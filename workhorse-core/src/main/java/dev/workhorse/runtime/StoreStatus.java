@@ -47,8 +47,9 @@ public final class StoreStatus {
 	}
 
 	/**
-	 * Return whether this node has yet to migrate or start the store. That is a
-	 * {@link #problem()} only after a failure, or after a minute.
+	 * Return whether this node is still migrating or starting the job store.
+	 * {@link #problem()} reports that only if the start has failed or takes more than a
+	 * minute.
 	 * @return whether the store has not started
 	 */
 	public boolean isStarting() {

@@ -8,8 +8,9 @@ import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.worker.NodeWorker;
 
 /**
- * Keeps stores from becoming idle while they run jobs or cannot receive notifications.
- * Also replaces the slots of handlers whose database hangs. This loop runs no SQL.
+ * Marks job stores as active while they run jobs or cannot receive notifications, so that
+ * they do not poll less often. Also adds extra handler threads in place of those that are
+ * stuck on a database that does not respond. This loop runs no SQL.
  */
 final class StoreWatch extends Loop {
 

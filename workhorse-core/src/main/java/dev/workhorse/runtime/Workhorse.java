@@ -154,7 +154,7 @@ public final class Workhorse {
 	}
 
 	/**
-	 * Invokes tasks and emits events.
+	 * Return the API that invokes tasks and emits events.
 	 * @return the conductor
 	 */
 	public Conductor conductor() {
@@ -223,7 +223,8 @@ public final class Workhorse {
 	}
 
 	/**
-	 * Run a job on this thread as {@link #runNext()} does, before others that are due.
+	 * Run the given job on this thread as {@link #runNext()} does, even if other due jobs
+	 * are ahead of it.
 	 * @param jobId the job
 	 * @return the job and its error, or nothing if it is not due, or has no handler
 	 */
@@ -324,8 +325,8 @@ public final class Workhorse {
 	}
 
 	/**
-	 * Run work on this thread as the tenant of a store. Begin transactions inside the
-	 * work, not around it.
+	 * Run work on this thread with the current tenant set to that of the given job store.
+	 * Begin transactions inside the work, not around it.
 	 * @param <T> the type of the result
 	 * @param store the name of the store
 	 * @param work the work

@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * An awaited job that is no longer live.
+ * An awaited job that has finished or does not exist.
  *
  * @param jobId the job
  * @param state how it ended, {@code null} if it does not exist
- * @param newerId the job that superseded or redrove this job, which the caller should
- * wait for instead
+ * @param newerId the job that has replaced this job or runs it again, which the caller
+ * should wait for instead
  * @param result its result as JSON text
  * @param errorType the type of its error
  * @param errorMessage the message of its error, or why it was cancelled
@@ -46,10 +46,12 @@ record EndedJob(UUID jobId, @Nullable JobState state, @Nullable UUID newerId, @N
 				row.getString("error_message"));
 	}
 
-	// Class.cast would refuse primitive types.
+	// The cast is unchecked because Class.cast would throw if the type is primitive, such
+	// as int.class.
 	@SuppressWarnings("unchecked")
 	<T> @Nullable T resultAs(Class<T> type, PayloadCodec codec) {
-		// A job that succeeded has an error type only if its result was erased.
+		// Also throw for a job that succeeded but has an error type. That means that its
+		// data, including the result, was erased afterwards.
 		if (this.state != JobState.SUCCEEDED || this.errorType != null) {
 			throw new JobNotSucceededException(this.jobId, this.state, this.errorType, this.errorMessage);
 		}

@@ -8,7 +8,7 @@ import dev.workhorse.payload.PayloadException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates the failures of either Jackson.
+ * Converts the exceptions of Jackson 2 and Jackson 3 to {@link PayloadException}.
  */
 public final class CodecFailures {
 

@@ -9,7 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs once what a codec would otherwise report for every job.
+ * Logs each message of a payload codec only once, instead of for every job that it
+ * applies to.
  */
 public final class CodecLog {
 

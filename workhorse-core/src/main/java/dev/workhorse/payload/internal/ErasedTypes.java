@@ -10,14 +10,19 @@ import dev.workhorse.payload.TypeIds;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which type ids are written where erasure hides the declared type from Jackson,
- * as in a payload {@code List<Shape>} or {@code Envelope<Shape>}. A type property gets
- * the name that {@link TypeIds} gives it. Wrappers are not added: they would move the
- * members that a handler of untyped JSON reads. They cause a warning instead.
+ * Decides which polymorphic type ids are written where Java's type erasure hides the
+ * declared type from Jackson, as in a payload {@code List<Shape>} or
+ * {@code Envelope<Shape>}. A type id that is a JSON property is written under the
+ * prefixed name from {@link TypeIds}. A type id that needs a wrapper object or array is
+ * not written, because the wrapper would move the members that a handler of untyped JSON
+ * reads. It causes a warning instead.
  */
 public final class ErasedTypes {
 
-	/** Set this attribute to write the form that earlier releases stored. */
+	/**
+	 * The key of a Jackson writer attribute. If it is set, no extra type ids are written
+	 * inside generic values, which gives the JSON that earlier releases stored.
+	 */
 	public static final Object OMIT = new Object();
 
 	private static final Set<JsonTypeInfo.As> WRAPPERS = EnumSet.of(JsonTypeInfo.As.WRAPPER_OBJECT,

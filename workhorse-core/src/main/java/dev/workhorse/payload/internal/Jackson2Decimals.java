@@ -12,7 +12,8 @@ import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.std.NumberDeserializers.NumberDeserializer;
 
 /**
- * Shows {@link LostDigits} the numbers that Jackson 2 reads without a declared type.
+ * Passes the decimals that Jackson 2 reads as {@code Object} or {@code Number} to
+ * {@link LostDigits}, which warns if they lose precision.
  */
 public final class Jackson2Decimals extends BeanDeserializerModifier {
 

@@ -24,7 +24,9 @@ import dev.workhorse.payload.TypeIds;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes Jackson 2 write the ids of {@link ErasedTypes}.
+ * Makes Jackson 2 write polymorphic type ids inside generic values such as
+ * {@code List<Shape>}, where it would omit them because of type erasure. See
+ * {@link ErasedTypes}.
  */
 public final class Jackson2ErasedTypes extends BeanSerializerModifier {
 
@@ -64,7 +66,8 @@ public final class Jackson2ErasedTypes extends BeanSerializerModifier {
 	}
 
 	/**
-	 * Adds the type property when Jackson asks for a value without it.
+	 * A serializer that writes the polymorphic type id of a value even when Jackson would
+	 * serialize the value without it.
 	 */
 	private final class TypedSerializer extends JsonSerializer<Object>
 			implements ContextualSerializer, ResolvableSerializer {

@@ -22,8 +22,9 @@ import com.fasterxml.jackson.databind.util.TokenBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds the check of {@link TypedDates} to Jackson 2's own deserializers, and leaves those
- * of the application alone.
+ * Makes Jackson 2's own date deserializers reject text that they would read as a
+ * different date, such as 31 February (see {@link TypedDates}). The application's
+ * deserializers are left alone.
  */
 public final class Jackson2TypedDates extends SimpleModule {
 
@@ -50,7 +51,9 @@ public final class Jackson2TypedDates extends SimpleModule {
 	}
 
 	/**
-	 * No modifier sees a deserializer that a member names.
+	 * Adds the date check to a Jackson deserializer that a property selects with
+	 * {@code @JsonDeserialize(using = ...)}. Jackson does not pass such a deserializer to
+	 * a {@code BeanDeserializerModifier}.
 	 */
 	private static final class ByAnnotation extends NopAnnotationIntrospector {
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
 
 /**
- * Describes the properties that either Jackson has found in a class.
+ * Describes the properties that Jackson 2 or Jackson 3 has found in a class.
  */
 public final class JacksonMembers {
 
@@ -25,22 +25,26 @@ public final class JacksonMembers {
 	public static final List<Class<? extends Annotation>> OPENING = List.of(JsonUnwrapped.class, JsonAnySetter.class,
 			JsonTypeInfo.class);
 
-	/** The bound of a type variable can refer to itself. */
+	/**
+	 * How deeply nested type arguments are resolved. A limit is needed because the bound
+	 * of a type variable can refer to itself.
+	 */
 	private static final int MAX_GENERICS_DEPTH = 5;
 
 	private JacksonMembers() {
 	}
 
 	/**
-	 * Replace the variables of a type, such as the E of a list, so that a codec can read
-	 * it.
+	 * Replace the type variables in a type, such as the {@code E} of {@code List<E>},
+	 * with actual classes, so that a codec can read JSON as that type.
 	 */
 	public static Type resolve(ResolvableType type) {
 		return resolve(type, ResolvableType::toClass, (each) -> List.of(each.getGenerics()));
 	}
 
 	/**
-	 * Convert a library's model of a type to that of Java.
+	 * Convert a library's representation of a generic type, such as Jackson's
+	 * {@code JavaType}, to a {@link Type} of Java reflection.
 	 */
 	public static <T> Type resolve(T type, Function<T, Class<?>> classOf, Function<T, List<T>> argumentsOf) {
 		return resolve(type, classOf, argumentsOf, 0).getType();
@@ -65,16 +69,21 @@ public final class JacksonMembers {
 	 * @param name its name in JSON
 	 * @param fieldName its name in Java
 	 * @param aliases its other names in JSON
-	 * @param isCaseInsensitive whether these are read in any case
+	 * @param isCaseInsensitive whether its JSON names are matched regardless of upper and
+	 * lower case
 	 * @param isRequired whether the mapper requires it
 	 * @param type the type that it is read as
-	 * @param description a hint for a form
+	 * @param description help text for a person who fills in the property in a form,
+	 * {@code null} for none
 	 */
 	public record Member(String name, String fieldName, List<String> aliases, boolean isCaseInsensitive,
 			boolean isRequired, Type type, @Nullable String description) implements PayloadMember {
 
 		/**
-		 * Apply a format. A single value with a pattern is text; other forms are unknown.
+		 * Return a copy whose type reflects the property's {@code @JsonFormat}, if it has
+		 * one. The type becomes {@code String} if the format has a pattern and the
+		 * property is not a container, and otherwise {@code Object}, because its JSON
+		 * form is unknown.
 		 */
 		public Member with(@Nullable JsonFormat format, boolean container) {
 			if (format == null) {

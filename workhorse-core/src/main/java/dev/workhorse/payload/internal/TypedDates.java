@@ -22,36 +22,48 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a codec that reads strictly find the dates that the JDK's parsers turn into other
- * dates, such as 31 February. The strict modes of those parsers would also refuse valid
- * dates, for patterns as common as {@code dd.MM.yyyy}.
+ * Detects invalid dates in text that a person has typed, such as 31 February, which the
+ * JDK's parsers silently turn into other dates. The strict modes of those parsers are no
+ * alternative: they also refuse valid dates, for patterns as common as
+ * {@code dd.MM.yyyy}.
  */
 public final class TypedDates {
 
-	/** Jackson reads 20300131 as milliseconds since 1970. */
+	/**
+	 * Matches a date without separators, such as 20300131, which Jackson would misread as
+	 * milliseconds since 1970.
+	 */
 	private static final Pattern COMPACT_DATE = Pattern.compile("(19|20)\\d{6}");
 
 	private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
 
 	private static final Pattern FULL_YEAR = Pattern.compile("\\d{4}");
 
-	/** A parser loses nothing if it ignores a rest such as {@code T00:00:00Z}. */
+	/**
+	 * Matches trailing text that a date parser may ignore without losing information,
+	 * such as {@code T00:00:00Z}.
+	 */
 	private static final Pattern EMPTY_REST = Pattern.compile("[TZ0\\s:.+]*");
 
 	private static final Pattern ISO_TIME = Pattern
 		.compile("(?<minute>\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d)(:\\d\\d(\\.\\d+)?)?(?<offset>Z|[+-][\\d:]+)?");
 
-	/** A pattern may cut off the time of day or its seconds, but not just its offset. */
+	/**
+	 * Matches trailing text that a date format may leave unparsed because it is more
+	 * precise than the format: the time of day, or its seconds. A time zone offset alone
+	 * does not match.
+	 */
 	private static final Pattern FINER_REST = Pattern.compile("T.*|[:.][\\d:.]+(Z|\\+[0:]+)?");
 
-	/** Every month has this day and the next. */
+	/** A day of the month that exists in every month, as does the day after it. */
 	private static final int COMMON_DAY = 27;
 
 	private TypedDates() {
 	}
 
 	/**
-	 * Return whether values of a class need the check.
+	 * Return whether the class is a date, time or time zone type, whose parsed values
+	 * must be checked with {@link #isExact}.
 	 */
 	public static boolean isChecked(Class<?> type) {
 		return Temporal.class.isAssignableFrom(type) || Date.class.isAssignableFrom(type)
@@ -69,7 +81,8 @@ public final class TypedDates {
 	}
 
 	/**
-	 * Return whether a value is what its text says.
+	 * Return whether a parsed date, time or time zone matches the text that it was read
+	 * from.
 	 * @param typed the JSON string or number, without quotes
 	 * @param value the value that was read from it
 	 * @param format supplies the format with which a {@link Date} or {@link Calendar} was
@@ -85,16 +98,18 @@ public final class TypedDates {
 			return true;
 		}
 		if (value instanceof TimeZone zone) {
-			// An unknown id is read as GMT.
+			// TimeZone turns an unknown zone id into GMT, so accept GMT only if the text
+			// says so.
 			return !zone.getID().equals("GMT") || text.equals("GMT");
 		}
 		return (value instanceof Temporal) ? hasItsDay(text, value, reader) : fits(text, format.get());
 	}
 
 	/**
-	 * A formatter moves a day that does not exist to the end of its month. The formatter
-	 * may be the application's, so find that day by its effect: the day before is read as
-	 * the same value, and an earlier one is not.
+	 * Return whether the day in the text exists in its month. A formatter silently moves
+	 * a day such as 31 April to the last day of the month. The formatter may be the
+	 * application's, so detect this by parsing altered text: the day was moved if the day
+	 * before gives the same value, and the 27th does not.
 	 */
 	private static boolean hasItsDay(String text, Object value, Function<String, @Nullable Object> reader) {
 		for (int day = COMMON_DAY + 2; day <= 31; day++) {
@@ -119,7 +134,9 @@ public final class TypedDates {
 			return !COMPACT_DATE.matcher(text).matches();
 		}
 		if (strict instanceof SimpleDateFormat simple && !pattern.contains("a")) {
-			// Applications write hh for HH, and that reads 14:30 right.
+			// Accept 24-hour times for a pattern without AM/PM. Applications often write
+			// hh where they mean HH, and a lenient parser still reads 14:30 correctly
+			// with it.
 			simple.applyPattern(pattern.replaceAll("h(?=[^']*('[^']*'[^']*)*$)", "H"));
 		}
 		ParsePosition position = new ParsePosition(0);
@@ -137,23 +154,26 @@ public final class TypedDates {
 	}
 
 	/**
-	 * A browser sends the start of a day in UTC, so the text may name the day before.
+	 * Return whether a timestamp falls, in the given zone, on the date that its text
+	 * begins with. It may not: a browser sends local midnight converted to UTC, which can
+	 * be on the previous date.
 	 */
 	private static boolean isOnWrittenDay(Matcher time, TimeZone zone) {
 		String offset = time.group("offset");
-		// UTC is Jackson's default, and says nothing about where the user is
+		// Accept the text if it has no offset, or if the zone is UTC. UTC is Jackson's
+		// default, so it does not tell the user's real zone.
 		if (offset == null || zone.hasSameRules(TimeZone.getTimeZone(ZoneOffset.UTC))) {
 			return true;
 		}
 		try {
 			LocalDateTime written = LocalDateTime.parse(time.group("minute"));
-			// midnight begins the written day, whatever its offset
+			// A time of 00:00 always means the date in the text, whatever its offset.
 			return written.toLocalTime().equals(LocalTime.MIDNIGHT)
 					|| LocalDate.ofInstant(written.toInstant(ZoneOffset.of(offset)), zone.toZoneId())
 						.equals(written.toLocalDate());
 		}
 		catch (DateTimeException ex) {
-			// a time or offset that does not exist falls on no day
+			// Reject a text whose time or offset is invalid.
 			return false;
 		}
 	}

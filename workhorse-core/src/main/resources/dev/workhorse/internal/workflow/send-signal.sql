@@ -1,6 +1,7 @@
 -- Stores a signal for a job and requests a wake-up for that job. Stores nothing if a signal with the same key exists,
--- if the job is not live, or if the job already has :max_signals signals. Returns one row from which the caller can
--- tell these cases apart. If none applies and sent is false, another transaction has just inserted the same key.
+-- if the job has ended or does not exist, or if the job already has :max_signals signals. Returns one row from which
+-- the caller can tell these cases apart. If none applies and sent is false, another transaction has just inserted the
+-- same key.
 -- Locks: no existing row. Waits up to :max_wait for an open transaction that uses the same key.
 -- Indexes: event_key_hash_uq, event_job_idx, job_pk, job_run_pk.
 with found as materialized (

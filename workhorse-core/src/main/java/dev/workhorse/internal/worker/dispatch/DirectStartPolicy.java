@@ -14,8 +14,10 @@ import dev.workhorse.observation.RequestMode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a request may claim its own job. The job, the worker and the queue must
- * all allow a direct start. {@link LentSlots} then lends a slot if one is free.
+ * Decides whether an enqueue call may claim the job that it inserts, so that the job
+ * starts on this node at once (a direct start). The job, the worker and the queue must
+ * all allow that. {@link LentSlots} then lets the call use a handler thread if one is
+ * free.
  *
  * @param dispatchers the dispatchers, by queue
  * @param recorder stores the results
@@ -23,7 +25,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record DirectStartPolicy(Map<String, QueueDispatcher> dispatchers, ResultRecorder recorder, List<Loop> loops) {
 
-	/** A direct start sends the payload back, and the request waits for that transfer. */
+	/**
+	 * The longest payload of a job that an enqueue call may claim as it inserts the job.
+	 * The database sends the payload of such a job back, and the call waits for that
+	 * transfer.
+	 */
 	private static final int LONGEST_RETURNED_PAYLOAD = 8 * 1024;
 
 	public @Nullable FreeSlot lendSlot(FreeSlot.NewJob job) {
@@ -44,26 +50,31 @@ public record DirectStartPolicy(Map<String, QueueDispatcher> dispatchers, Result
 		JobDefinition job = newJob.definition();
 		Duration delay = job.options().delay();
 		boolean due = job.runAt() == null && (delay == null || delay.toMillis() == 0);
-		// Otherwise a later request, or the caller's transaction, could change the job
-		// after its claim.
+		// Only claim a job on insert if nothing can change it afterwards. With other key
+		// modes, a later request could change the job after its claim, and so could the
+		// caller's open transaction.
 		boolean unchangeable = (newJob.keyMode() == null || newJob.keyMode() == RequestMode.IDEMPOTENCY)
 				&& newJob.autoCommit();
-		// If this node dies with the caller, a job with one attempt would never run.
+		// A claim uses up an attempt. If this node died right after the enqueue call, a
+		// job with only one attempt would never run.
 		boolean repeatable = job.options().maxAttempts() > 1;
 		return due && unchangeable && repeatable && job.options().deadline() == null && job.concurrencyKey() == null
 				&& job.payload().length() <= LONGEST_RETURNED_PAYLOAD;
 	}
 
 	/**
-	 * Whether the worker reaches its database. Requests use other connections, so they
-	 * could otherwise keep starting jobs whose leases and results cannot be stored.
+	 * Whether the worker can currently reach its database. Enqueue calls use other
+	 * connections, so without this check they could keep claiming and starting jobs whose
+	 * lease renewals and results the worker cannot store.
 	 */
 	private boolean workerAllows() {
 		return this.recorder.keepsUp() && this.loops.stream().noneMatch(Loop::isFailing);
 	}
 
 	/**
-	 * Whether the queue runs normally, and no earlier job or other store needs the slot.
+	 * Whether the queue lets a new job start at once: it runs normally, has no backlog of
+	 * earlier jobs, and no other job store is about to claim for the same handler
+	 * threads.
 	 */
 	private static boolean queueAllows(QueueDispatcher dispatcher) {
 		return !dispatcher.state().mayHaveBacklog() && !dispatcher.isFailing() && dispatcher.hasCurrentLimits()

@@ -6,21 +6,34 @@ package dev.workhorse.internal.worker.dispatch;
 enum DispatchState {
 
 	/**
-	 * The claim found fewer jobs than free slots. The dispatcher waits for a hint, a poll
-	 * or the time that the claim has returned. A new dispatcher is idle, too.
+	 * The last claim found fewer jobs than there were free handler threads. The
+	 * dispatcher claims again when it is notified of ready jobs, when a poll finds some,
+	 * or after the delay that the last claim returned. A new dispatcher is idle, too.
 	 */
 	IDLE(false),
 
-	/** The breaker is open. The dispatcher claims a single job when a probe is due. */
+	/**
+	 * The queue's circuit breaker is open. The dispatcher claims only a single trial job
+	 * (a probe) whenever one is due.
+	 */
 	PROBING(false),
 
-	/** No slot was left, so more jobs may be ready. Each freed slot causes a claim. */
+	/**
+	 * The last claim filled all handler threads, so more jobs may be ready. The
+	 * dispatcher claims again whenever a thread becomes free.
+	 */
 	BACKLOG(true),
 
-	/** As in a backlog, but jobs are short, and are claimed before slots are free. */
+	/**
+	 * All handler threads are busy and jobs are short, so the dispatcher prefetches jobs
+	 * before threads become free.
+	 */
 	CLAIMING_AHEAD(true),
 
-	/** Too many results are unrecorded. The dispatcher claims nothing until fewer are. */
+	/**
+	 * Too many results of attempts still wait to be written to the database. The
+	 * dispatcher claims nothing until that backlog has shrunk.
+	 */
 	WAITING_FOR_RECORDER(true);
 
 	private final boolean mayHaveBacklog;
@@ -30,7 +43,8 @@ enum DispatchState {
 	}
 
 	/**
-	 * Whether ready jobs may be left, which the dispatcher will claim without a hint.
+	 * Whether the queue may still have ready jobs, so that the dispatcher will claim
+	 * again without being notified.
 	 */
 	boolean mayHaveBacklog() {
 		return this.mayHaveBacklog;

@@ -21,7 +21,8 @@ final class HandlerSpeed {
 	}
 
 	/**
-	 * How many jobs the handlers get through within a time.
+	 * Estimate how many jobs {@code slots} handler threads finish within the given time,
+	 * up to {@code maxJobs}.
 	 */
 	int jobsWithin(Duration time, int slots, int maxJobs) {
 		return (int) Math.min(maxJobs, slots * (time.toNanos() / Math.max(1.0, this.averageNanos)));

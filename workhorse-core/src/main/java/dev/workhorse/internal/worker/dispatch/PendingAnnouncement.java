@@ -8,10 +8,10 @@ import dev.workhorse.internal.wakeup.ScanHint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The notification that other nodes have not been sent, because this node expected to
- * start the jobs itself. The dispatcher sends it if it may have left jobs. It stays
- * pending after a claim that finds no job, because a limit may block the job until this
- * node is full or has stopped.
+ * A notification of new jobs that this node holds back from the other nodes, because it
+ * expects to start the jobs itself. The dispatcher sends it if its claim may have left
+ * some jobs unclaimed. It stays pending after a claim that finds no job, because a queue
+ * limit may block the job until this node has no free thread or has stopped.
  */
 final class PendingAnnouncement {
 
@@ -26,8 +26,9 @@ final class PendingAnnouncement {
 	}
 
 	/**
-	 * Begin a claim.
-	 * @return whether jobs were dispatched locally since the previous claim
+	 * Note that the dispatcher begins a claim.
+	 * @return whether this node has held back a notification of new jobs since the
+	 * previous claim, in order to start them itself
 	 */
 	synchronized boolean beginClaim() {
 		boolean fresh = this.unclaimed;

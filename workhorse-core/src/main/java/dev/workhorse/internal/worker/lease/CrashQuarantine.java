@@ -11,32 +11,37 @@ import dev.workhorse.internal.worker.attempt.ClaimedJob;
 
 /**
  * Keeps a job that kills its JVM from turning other jobs into dead letters. A job that
- * has been through two crashes runs apart from all other jobs of this node that have been
- * through a crash. After only one crash, jobs still run together, because most nodes die
- * for other reasons.
+ * was running during two node crashes never runs on this node at the same time as another
+ * job that was running during a crash. After only one crash, jobs still run together,
+ * because most nodes die for other reasons.
  * <p>
- * A job that has to wait keeps its lease, but no slot. When it may run, it is released
- * and claimed again, so that all limits apply. Heartbeats release it too, so that other
- * nodes can run it. A job does not wait if its deadline is near, or if a caller awaits
- * its result, because that caller may be the handler that it would wait for.
+ * A job that has to wait keeps its lease, but no thread. When it may run, it is put back
+ * into its queue and claimed again, so that all limits apply. Heartbeats put it back too,
+ * so that other nodes can run it. A job does not wait if its deadline is near, or if a
+ * caller awaits its result, because that caller may be the handler that it would wait
+ * for.
  */
 public final class CrashQuarantine {
 
-	/** A job that was claimed this long ago no longer blocks other jobs. */
+	/**
+	 * The longest time, counted from its claim, for which a job that is suspected of
+	 * crashing nodes keeps other suspected jobs from starting.
+	 */
 	static final Duration MAX_DURATION = Duration.ofMinutes(10);
 
 	/**
-	 * The admitted attempts. Each stays until its result is stored, because a crash would
-	 * lose the result.
+	 * The attempts that were allowed to start although their jobs are suspected of
+	 * crashing nodes. Each stays in the list until its result is stored, because a crash
+	 * would lose the result.
 	 */
 	private final List<Attempt> running = new ArrayList<>();
 
 	private final List<Attempt> waiting = new ArrayList<>();
 
 	/**
-	 * Whether an attempt may begin now. If its job has been through a crash, first store
-	 * that the attempt begins. The database counts a further crash against the job only
-	 * from then on.
+	 * Whether an attempt may begin now. If its job was running when a node crashed, first
+	 * store that the attempt begins. The database counts a further crash against the job
+	 * only from then on.
 	 * @param awaited whether a caller on this node waits for the result of a job
 	 */
 	public boolean admit(Attempt attempt, PostgresLeases leases, Predicate<UUID> awaited) {
@@ -53,8 +58,9 @@ public final class CrashQuarantine {
 		return false;
 	}
 
-	// A job without attempts left, or with too many crashes, is harmless: it fails
-	// without a call of its handler.
+	// Whether the job was running when a node crashed, and could crash this node too. A
+	// job without attempts left, or with too many crashes, cannot: it fails without a
+	// call of its handler.
 	private static boolean isSuspect(Attempt attempt) {
 		int crashes = attempt.job().crashes();
 		return crashes > 0 && crashes < ClaimedJob.MAX_CRASHES && attempt.attempt() <= attempt.maxAttempts();

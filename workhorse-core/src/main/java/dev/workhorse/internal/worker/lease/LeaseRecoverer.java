@@ -44,24 +44,27 @@ public final class LeaseRecoverer {
 	}
 
 	/**
-	 * Recover jobs.
+	 * Make the jobs whose leases have expired ready again. Also stop counting the
+	 * lingering handlers (handlers that still run after their attempt has ended) of dead
+	 * nodes against limits.
 	 * @param anyExpired whether any lease has expired, or the node of a lingering handler
 	 * is dead
-	 * @return the queues of the jobs
+	 * @return the queues in which jobs may now be claimed
 	 */
 	public Set<String> recover(boolean anyExpired) {
 		long now = NodeClock.nanos();
 		List<ExpiredLease> found = (anyExpired && this.heartbeat.isSteady()) ? this.leases.findExpired() : List.of();
 		if (!this.heartbeat.isSteady()) {
-			// The search may have waited through an outage, after which all leases look
-			// expired.
+			// Discard what the query found. It may have been blocked during a database
+			// outage, after which all leases look expired.
 			found = List.of();
 		}
 		Map<Lease, Long> seen = new HashMap<>();
 		found.forEach((expired) -> seen.put(expired.lease(), this.suspects.getOrDefault(expired.lease(), now)));
 		this.suspects = seen;
-		// Give a live node two more heartbeats. It cannot renew a lease while another
-		// transaction has locked the row.
+		// If the job's node is still alive, wait two more heartbeat intervals before
+		// taking the job away. That node cannot renew a lease while another transaction
+		// has locked the job's row.
 		long patience = 2 * this.heartbeat.interval().toNanos();
 		List<Lease> lost = found.stream()
 			.filter(this::mayRecover)
@@ -79,8 +82,9 @@ public final class LeaseRecoverer {
 		return freed;
 	}
 
-	// After an outage, a worker's lease looks expired until the worker has renewed it. A
-	// node that can miss outages therefore recovers only the jobs of unknown nodes.
+	// After a database outage, a worker's lease looks expired until the worker has
+	// renewed it. A node that sends no heartbeats can miss an outage, so it recovers only
+	// the jobs of nodes that are not registered as workers.
 	private boolean mayRecover(ExpiredLease expired) {
 		return this.heartbeat.noticesOutages() || !expired.workerKnown();
 	}

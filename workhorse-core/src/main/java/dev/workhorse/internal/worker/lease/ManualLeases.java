@@ -18,9 +18,9 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.transaction.TransactionException;
 
 /**
- * Replaces the heartbeat on a manual node, which is unknown to other nodes. It renews the
- * leases of long-running handlers, and lets polls recover expired leases. Its thread ends
- * when no job runs.
+ * Takes the place of the heartbeat on a node in manual mode, which runs jobs on the
+ * caller's thread and does not register as a worker. It renews the leases of long-running
+ * handlers, and lets polls recover expired leases. Its thread ends when no job runs.
  */
 public final class ManualLeases extends Loop {
 
@@ -30,12 +30,18 @@ public final class ManualLeases extends Loop {
 
 	private final OwnedAttempts owned;
 
-	/** Keeps a renewal from coming between the expiry of a lease and its recovery. */
+	/**
+	 * A lock that keeps this loop from renewing a lease while {@link #recoverCrashed()}
+	 * expires that lease and recovers its job.
+	 */
 	private final Object renewal = new Object();
 
 	private @Nullable DataSource sharedPool;
 
-	/** The runs that are under way; guarded by this object's monitor. */
+	/**
+	 * How many callers are running a job on their own thread right now; guarded by this
+	 * object's monitor.
+	 */
 	private int runs;
 
 	public ManualLeases(Heartbeat heartbeat, PostgresLeases leases, OwnedAttempts owned) {
@@ -46,7 +52,7 @@ public final class ManualLeases extends Loop {
 	}
 
 	/**
-	 * Prepare for the first run.
+	 * Prepare this node for running its first job on a caller's thread.
 	 * @param sharedPool the source of the worker's connections, if handlers use it too
 	 */
 	public void prepare(@Nullable DataSource sharedPool) {
@@ -55,15 +61,16 @@ public final class ManualLeases extends Loop {
 	}
 
 	/**
-	 * Make a manual run, which polls, claims and runs a job, and renew the job's lease
-	 * meanwhile.
+	 * Call {@code run}, which polls, claims and runs one job on the caller's thread, and
+	 * keep renewing the job's lease until it returns.
 	 */
 	public <T> T during(Supplier<T> run) {
 		boolean othersRun = beginRun();
 		try {
 			if (othersRun) {
-				// A test may have moved the clock, and this run's poll must not recover
-				// the jobs of the other runs.
+				// Renew the leases of the jobs that other threads are running. A test may
+				// have moved the clock forward, and the coming poll must not recover
+				// those jobs as expired.
 				renew(Duration.ZERO);
 			}
 			this.heartbeat.assumeBeat();
@@ -79,8 +86,8 @@ public final class ManualLeases extends Loop {
 	}
 
 	/**
-	 * Store that a job which has been through a crash begins, so that a further crash
-	 * counts against it.
+	 * If the job was running when a node crashed, store that its new attempt begins. Only
+	 * then does the database count a further crash against the job.
 	 */
 	public void begin(Attempt attempt) {
 		if (attempt.job().crashes() > 0) {
@@ -134,7 +141,8 @@ public final class ManualLeases extends Loop {
 		return this.heartbeat.interval();
 	}
 
-	// A renewal from this thread would end up in the handler's transaction.
+	// Whether the worker and the handlers share one single connection. Leases are not
+	// renewed then, because the renewal would become part of the handler's transaction.
 	private boolean hasOneConnection() {
 		try {
 			return this.sharedPool != null && this.sharedPool.isWrapperFor(SingleConnectionDataSource.class);

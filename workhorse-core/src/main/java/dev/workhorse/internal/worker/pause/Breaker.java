@@ -15,16 +15,16 @@ import dev.workhorse.internal.loop.NodeClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's view of the circuit breaker of one queue in one store. It counts failures
- * in a row, mirrors the stored state as of the last poll, and returns to full concurrency
- * in steps. A node without a threshold never opens the breaker, but still obeys an open
- * one and runs probes.
+ * This node's view of the circuit breaker of one queue in one job store. It counts
+ * failures in a row, mirrors the stored state as of the last poll, and returns to full
+ * concurrency in steps. A node without a threshold never opens the breaker, but still
+ * obeys an open one and runs its trial jobs (probes).
  */
 public final class Breaker {
 
 	/**
-	 * During recovery, one slot is added after each such interval, and one for each
-	 * success.
+	 * After the breaker has closed, the concurrency grows by one job after each such
+	 * interval, and by one for each success.
 	 */
 	public static final Duration STEP = Duration.ofSeconds(1);
 
@@ -34,10 +34,16 @@ public final class Breaker {
 
 	private final AtomicInteger failures = new AtomicInteger();
 
-	/** The phases of the failures in a row, with one job for each. */
+	/**
+	 * The current series of consecutive failures: for each phase (a job type and how far
+	 * its handler had got), one job that failed in it.
+	 */
 	private final Map<Phase, UUID> failed = new ConcurrentHashMap<>();
 
-	/** Set from the failure that reaches the threshold until the opening is stored. */
+	/**
+	 * Why the breaker must open. Set when the failures reach the threshold, and cleared
+	 * once the database has stored that the breaker is open.
+	 */
 	private final AtomicReference<@Nullable Opening> opening = new AtomicReference<>();
 
 	private final AtomicInteger successesSinceClosing = new AtomicInteger();
@@ -51,7 +57,10 @@ public final class Breaker {
 
 	private volatile @Nullable DeferredProbe deferred;
 
-	/** This node's latest probe, if that job had failed before. */
+	/**
+	 * The id of this node's latest trial job (probe) if that job had failed before the
+	 * trial, and otherwise {@code null}.
+	 */
 	private volatile @Nullable UUID failedProbe;
 
 	private volatile long closedAt = NodeClock.nanos();
@@ -59,7 +68,8 @@ public final class Breaker {
 	/**
 	 * Create a closed breaker.
 	 * @param threshold how many failures in a row open it, 0 for never
-	 * @param strict whether a success counts only in a phase that has failed
+	 * @param strict whether a success counts only if a job of the same type has failed at
+	 * the same stage of its handler
 	 */
 	public Breaker(int threshold, boolean strict) {
 		this.threshold = threshold;
@@ -71,8 +81,8 @@ public final class Breaker {
 	}
 
 	/**
-	 * Set the action that releases the jobs that are claimed ahead, and wakes the queue's
-	 * dispatcher.
+	 * Set the action that puts the queue's prefetched jobs back into the queue, and wakes
+	 * the queue's dispatcher.
 	 */
 	public void onClaimsAheadRevoked(Runnable revocation) {
 		this.revocation = revocation;
@@ -83,7 +93,9 @@ public final class Breaker {
 	}
 
 	/**
-	 * Whether a successful call shows that the failures are over.
+	 * Whether a successful handler call shows that the cause of the failures is gone.
+	 * With a strict breaker, it does so only if a job of the same type has failed at the
+	 * same stage of its handler, or no failure is known.
 	 */
 	boolean showsRecovery(Phase call, Collection<Phase> failed) {
 		return !this.strict || failed.isEmpty() || failed.contains(call);
@@ -100,7 +112,8 @@ public final class Breaker {
 
 	/**
 	 * Count a failure, unless its attempt was claimed before the breaker last closed.
-	 * This never waits for the database: {@link QueuePauses#storeOpening} follows.
+	 * This method does not access the database. If the breaker must open,
+	 * {@link QueuePauses#storeOpening} stores that later.
 	 */
 	public void onFailure(Phase call, UUID jobId, String errorType, Duration sinceClaim) {
 		if (this.threshold == 0 || isOpen() || sinceClaim.compareTo(sinceClosing()) > 0) {
@@ -120,8 +133,9 @@ public final class Breaker {
 	}
 
 	/**
-	 * Store the opening, if the threshold was reached.
-	 * @param store stores it; if it throws, the next call tries again
+	 * If the failures have reached the threshold, store in the database that the breaker
+	 * is open.
+	 * @param store writes to the database; if it throws, the next call tries again
 	 */
 	void storeOpening(Consumer<Opening> store) {
 		Opening due = this.opening.get();
@@ -133,7 +147,8 @@ public final class Breaker {
 	}
 
 	/**
-	 * Adopt the stored state that a poll has read.
+	 * Update this node's view of the breaker with the state that a poll has read from the
+	 * database.
 	 */
 	void update(boolean open, boolean probeDue) {
 		if (open) {
@@ -164,16 +179,16 @@ public final class Breaker {
 	}
 
 	/**
-	 * Start no further probe until a poll reports that one is due.
+	 * Start no further trial job (probe) until a poll reports that one is due.
 	 */
 	public void onProbeTaken() {
 		this.probeDue = false;
 	}
 
 	/**
-	 * Remember whether the probing job had failed before this probe. The database cannot
-	 * tell later, because it lists every probing job as failed as soon as the probe
-	 * starts.
+	 * Remember whether a trial job (probe) had already failed before this trial. The
+	 * database cannot tell later, because it lists every trial job as failed as soon as
+	 * the trial starts.
 	 */
 	public void onProbeStarted(UUID jobId, Collection<UUID> failedJobs) {
 		this.failedProbe = (failedJobs.contains(jobId)) ? jobId : null;
@@ -184,8 +199,9 @@ public final class Breaker {
 	}
 
 	/**
-	 * Return when this node first deferred the planned probe to another node. That time
-	 * can be long after the planned one, if the previous probe was slow.
+	 * Return since when this node has been leaving the breaker's next trial job (probe)
+	 * to another node. That time can be long after the trial was planned, if the previous
+	 * trial job was slow.
 	 */
 	public Instant deferringSince(Instant planned, Instant now) {
 		DeferredProbe probe = this.deferred;
@@ -197,7 +213,8 @@ public final class Breaker {
 	}
 
 	/**
-	 * How many of the queue's slots this node may use.
+	 * How many jobs of the queue this node may run at once: the full concurrency, or
+	 * fewer while it ramps up after the breaker has closed.
 	 */
 	public int slots(int concurrency) {
 		if (this.state.get() != State.RECOVERING) {
@@ -205,7 +222,8 @@ public final class Breaker {
 		}
 		long slots = 1 + this.successesSinceClosing.get() + sinceClosing().dividedBy(STEP);
 		if (slots >= concurrency) {
-			// A poll may have opened the breaker again meanwhile.
+			// Change the state only if it is still RECOVERING, because a poll may have
+			// opened the breaker again meanwhile.
 			this.state.compareAndSet(State.RECOVERING, State.CLOSED);
 		}
 		return (int) Math.min(slots, concurrency);
@@ -220,7 +238,10 @@ public final class Breaker {
 		/** Jobs run at full concurrency. Enough failures in a row open the breaker. */
 		CLOSED,
 
-		/** The queue is paused on all nodes. Only probes run, until one succeeds. */
+		/**
+		 * The queue is paused on all nodes. Only single trial jobs (probes) run, until
+		 * one succeeds.
+		 */
 		OPEN,
 
 		/**
@@ -239,7 +260,7 @@ public final class Breaker {
 	 * Why the breaker opens.
 	 *
 	 * @param reason the text for operators
-	 * @param failedJobs one job for each phase that failed
+	 * @param failedJobs one failed job for each job type and stage of its handler
 	 */
 	record Opening(String reason, List<UUID> failedJobs) {
 

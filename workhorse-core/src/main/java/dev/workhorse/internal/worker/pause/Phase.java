@@ -1,8 +1,9 @@
 package dev.workhorse.internal.worker.pause;
 
 /**
- * The part of a handler that a call runs. A strict breaker counts a success only in a
- * phase that has failed.
+ * How far a job's handler has got: the job type, and how many sleeps and waits it has
+ * completed. A circuit breaker in strict mode counts a success only if a job has failed
+ * in the same phase.
  *
  * @param type the job type
  * @param waits how many sleeps and waits the job had completed before the call; all its

@@ -26,7 +26,10 @@ final class CrowdedQueue {
 
 	private static final int SLICE = 2_000;
 
-	/** Allows for the time between a job's due time and its commit or promotion. */
+	/**
+	 * How far each poll reads back before the previous one. A job can be committed or
+	 * made ready some time after its due time, and would otherwise be missed.
+	 */
 	private static final Duration OVERLAP = Duration.ofSeconds(10);
 
 	private final SchemaJdbc jdbc;
@@ -61,7 +64,8 @@ final class CrowdedQueue {
 			return false;
 		}
 		if (row.getBoolean("handled")) {
-			// The cursors stay, so that a job is found again until it is claimed.
+			// Do not advance the scan positions, so that later polls find this job again
+			// until it is claimed.
 			return true;
 		}
 		this.since = row.getObject("at", OffsetDateTime.class).minus(OVERLAP);

@@ -14,16 +14,16 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 /**
  * Creates a job for each subscriber of an event. Every node with a worker runs this loop,
  * whatever its queues and handlers, and skips events that another node has locked. The
- * loop does not poll. It is woken by hints, and by the promoter when a poll sees pending
- * events.
+ * loop does not poll. It is woken by notifications of new events, and by the
+ * {@link JobPromoter} when a poll sees pending events.
  */
 public final class EventDispatcher extends Loop {
 
 	private static final SqlStatement DISPATCH_EVENTS = SqlStatement.load(EventDispatcher.class, "dispatch-events.sql");
 
 	/**
-	 * Together with {@link #MAX_SUBSCRIBERS}, limits the payloads that one statement
-	 * copies.
+	 * The maximum number of events that one statement turns into jobs. Together with
+	 * {@link #MAX_SUBSCRIBERS}, it limits how many payloads the statement copies.
 	 */
 	private static final int MAX_EVENTS = 20;
 

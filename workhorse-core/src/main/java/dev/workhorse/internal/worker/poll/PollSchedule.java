@@ -54,8 +54,9 @@ final class PollSchedule {
 	void onWorkFound() {
 		if (this.idleness != null) {
 			this.idleness.noteActivity();
-			// The node that has the handler or a free slot may be polling rarely, because
-			// it takes the store for idle.
+			// Notify the other nodes. The one that has the handler or a free thread for
+			// this work may be polling rarely, because it believes that the job store is
+			// idle.
 			this.idleness.announceChange();
 		}
 	}

@@ -1,6 +1,6 @@
 /**
- * Makes due jobs ready, creates the jobs of events, and polls for work that wake-ups have
- * missed.
+ * Makes due jobs ready, creates the jobs of events, and polls for work that no
+ * notification has announced.
  */
 @NullMarked
 package dev.workhorse.internal.worker.poll;

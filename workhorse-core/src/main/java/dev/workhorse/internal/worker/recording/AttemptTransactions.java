@@ -48,7 +48,8 @@ public final class AttemptTransactions {
 	}
 
 	/**
-	 * Tag the current transaction as the one that will record the attempt's result.
+	 * Tag the current transaction with an advisory lock as the one that will record the
+	 * attempt's result.
 	 * @throws LeaseLostException if the attempt has lost its lease
 	 */
 	public void begin(Lease lease) {
@@ -59,7 +60,9 @@ public final class AttemptTransactions {
 	}
 
 	/**
-	 * Tag the transaction of a batch. Its leases are checked before it commits.
+	 * Tag the transaction of a batch handler with advisory locks, so that other nodes can
+	 * find and end it. The leases of the jobs are not checked here, but before the
+	 * transaction commits.
 	 */
 	public void beginBatch(List<Lease> leases) {
 		this.jdbc.extract(BEGIN_BATCH_TRANSACTION, Lease.values(leases), ResultSet::next);
@@ -79,8 +82,9 @@ public final class AttemptTransactions {
 	}
 
 	/**
-	 * End the sessions, as far as the database user has the right to.
-	 * @return how to grant a missing right, {@code null} if none is missing
+	 * Terminate the database sessions in which these attempts have an open transaction,
+	 * as far as the database user is allowed to.
+	 * @return advice on how to grant a missing privilege, {@code null} if none is missing
 	 */
 	private @Nullable String tryToEnd(Collection<Lease> leases) {
 		try {
@@ -93,8 +97,9 @@ public final class AttemptTransactions {
 			return (ended.contains(false)) ? "use one database user on all nodes, or grant pg_signal_backend" : null;
 		}
 		catch (DataAccessException ex) {
-			// Most attempts have no transaction, so a missing right must not stop the
-			// caller.
+			// Return advice instead of throwing if a database privilege is missing. Most
+			// attempts have no open transaction to end, so the caller must be able to
+			// continue.
 			if (ex.getRootCause() instanceof SQLException cause && INSUFFICIENT_PRIVILEGE.equals(cause.getSQLState())) {
 				return "grant the database user what it lacks: " + DatabaseFailure.cause(ex);
 			}

@@ -6,8 +6,8 @@ import dev.workhorse.internal.durable.Lease;
 
 /**
  * Rolls back the transaction of a handler, because an item of its batch has failed, a
- * lease is lost, or another session may be waiting for the transaction. Attempts that are
- * not at fault are released.
+ * lease is lost, or another session may be waiting for the transaction. The jobs that did
+ * not cause the rollback are put back into their queue.
  */
 public final class AttemptsRollback extends RuntimeException {
 

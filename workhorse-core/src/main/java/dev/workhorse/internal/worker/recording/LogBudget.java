@@ -10,9 +10,9 @@ import java.util.Map;
 import dev.workhorse.internal.loop.NodeClock;
 
 /**
- * Limits the lines of one log level, for each topic and in total, and counts the lines
- * that it suppresses. The first line of a new topic may exceed the usual total, so an
- * outage cannot hide another bug.
+ * Limits the lines of one log level, for each topic (such as one error of one job type)
+ * and in total, and counts the lines that it suppresses. The first line of a new topic
+ * may exceed the usual total, so an outage cannot hide another bug.
  */
 final class LogBudget {
 
@@ -24,7 +24,10 @@ final class LogBudget {
 
 	static final int MAX_TOPICS = 1_000;
 
-	/** A topic counts as new again after this time without a line. */
+	/**
+	 * After this time without a log line about a topic, its next line counts as a first
+	 * line again, and may exceed the usual limit on all lines.
+	 */
 	private static final Duration MEMORY = Duration.ofHours(1);
 
 	private final int linesPerTopic;
@@ -55,7 +58,8 @@ final class LogBudget {
 
 	/**
 	 * Whether a line may be logged now.
-	 * @param topic what happened, in the words of the summary
+	 * @param topic what happened, worded as it should appear in the summary of suppressed
+	 * lines
 	 * @param variant distinguishes cases of one topic, each of which has its own limit
 	 */
 	synchronized boolean admit(String topic, String variant) {
@@ -78,7 +82,7 @@ final class LogBudget {
 	}
 
 	/**
-	 * Begin a new window if the current one is over.
+	 * Start a new period for counting log lines, if the current period (window) is over.
 	 * @param early whether to begin a new window even if the current one is not over
 	 * @return summaries of the suppressed lines, the most frequent first
 	 */

@@ -10,10 +10,10 @@ import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlStatement;
 
 /**
- * Locks the runs of attempts in their handler's transaction, all or none. It pauses
- * between tries instead of waiting in the database. The session that has locked a run may
- * be waiting for a row that the handler has locked, and PostgreSQL would end that
- * deadlock by failing either side.
+ * Locks the {@code job_run} rows of attempts in their handler's transaction, all or none.
+ * It pauses between tries instead of waiting in the database. The session that has locked
+ * such a row may be waiting for a row that the handler has locked, and PostgreSQL would
+ * end that deadlock by failing either side.
  */
 final class RunLocks {
 
@@ -37,8 +37,8 @@ final class RunLocks {
 			""";
 
 	/**
-	 * How long to try before rolling back for a session that may be waiting for the
-	 * handler's locks.
+	 * How long to keep trying for the row locks. After that, the handler's transaction is
+	 * rolled back if another session may be waiting for its locks.
 	 */
 	private static final Duration PATIENCE = Duration.ofSeconds(1);
 
@@ -51,7 +51,7 @@ final class RunLocks {
 	}
 
 	/**
-	 * Lock the runs until the transaction ends.
+	 * Lock the {@code job_run} rows of the given attempts until the transaction ends.
 	 * @throws AttemptsRollback if an attempt has lost its lease, or the transaction must
 	 * roll back because it may block another session
 	 */
@@ -63,8 +63,9 @@ final class RunLocks {
 			if (missed.isEmpty()) {
 				return;
 			}
-			// Release this try's locks before the check below. Otherwise a caller that
-			// waits for one of them would count as blocked.
+			// Release the row locks that this try did get. Otherwise mayBlockOthers()
+			// below would count a session that waits for one of them as blocked by the
+			// handler.
 			this.jdbc.template().execute("rollback to savepoint workhorse_runs");
 			List<Lease> lost = missed.stream().filter(Missed::lost).map(Missed::lease).toList();
 			if (!lost.isEmpty() || (patience.hasPassed() && mayBlockOthers())) {
@@ -88,7 +89,9 @@ final class RunLocks {
 		return !ask(SEES_WAITERS) || ask(BLOCKS_OTHERS);
 	}
 
-	// These queries are not SQL files, because on Citus a file runs in another session.
+	// Run a yes-or-no query about this session's locks. These queries are strings instead
+	// of SQL files, because with the Citus extension a statement from a file runs in
+	// another database session.
 	private boolean ask(String question) {
 		return Boolean.TRUE.equals(this.jdbc.template().queryForObject(question, Boolean.class));
 	}

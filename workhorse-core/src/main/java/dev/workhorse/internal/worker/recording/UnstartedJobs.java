@@ -14,9 +14,9 @@ import dev.workhorse.internal.worker.attempt.Ending;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Releases claimed jobs whose handlers have not begun. The jobs are then no longer
- * running, so a cancellation or a purge that was requested meanwhile is carried out at
- * once.
+ * Puts claimed jobs whose handlers have not begun back into their queue. The jobs are
+ * then no longer running, so a cancellation or a purge that was requested meanwhile is
+ * carried out at once.
  */
 final class UnstartedJobs {
 
@@ -29,7 +29,7 @@ final class UnstartedJobs {
 	}
 
 	/**
-	 * Release jobs within the current transaction.
+	 * Put the given unstarted jobs back into their queue, within the current transaction.
 	 * @return the endings of the released jobs. A job without an entry was skipped,
 	 * because its row is locked or its lease is lost.
 	 */

@@ -14,12 +14,16 @@ import dev.workhorse.internal.loop.NodeClock;
  */
 public final class OldSnapshot {
 
-	/** A snapshot counts as old once it keeps this many ended attempts from vacuum. */
+	/**
+	 * A transaction's snapshot counts as old once it keeps vacuum from removing the index
+	 * entries of this many ended attempts.
+	 */
 	public static final int MIN_DEAD_ATTEMPTS = 2_000;
 
 	/**
-	 * The interval between full scans grows by a second for this many dead attempts,
-	 * which keeps their load constant.
+	 * The interval between full index scans grows by one second for this many index
+	 * entries of ended attempts that vacuum cannot remove. Full scans must read those
+	 * entries, so this keeps their load on the database constant.
 	 */
 	private static final int DEAD_ATTEMPTS_PER_SECOND = 20_000;
 
@@ -42,7 +46,8 @@ public final class OldSnapshot {
 	}
 
 	/**
-	 * The time between two scans from the start; zero without an old snapshot.
+	 * The time between two scans from the start of an index. It is zero unless a long
+	 * transaction keeps vacuum from removing dead index entries.
 	 */
 	public Duration fullScanInterval() {
 		Duration interval = Duration.ofSeconds(this.deadAttempts).dividedBy(DEAD_ATTEMPTS_PER_SECOND);
@@ -50,7 +55,8 @@ public final class OldSnapshot {
 	}
 
 	/**
-	 * The database's time, or slightly earlier.
+	 * Estimate the database's current time from its last reported time. The estimate may
+	 * be slightly too early.
 	 */
 	public Instant now() {
 		ClockReading last = this.clock;

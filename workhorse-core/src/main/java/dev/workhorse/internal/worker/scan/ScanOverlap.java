@@ -18,7 +18,10 @@ public final class ScanOverlap {
 	/** Where a full scan begins. */
 	public static final Instant START = Instant.MIN;
 
-	/** The time between two scans with a long overlap. */
+	/**
+	 * How often a scan reaches back by {@code LONG_OVERLAP} instead of
+	 * {@code SHORT_OVERLAP}, to find rows that were committed late.
+	 */
 	public static final Duration LONG_INTERVAL = Duration.ofSeconds(1);
 
 	private static final Duration SHORT_OVERLAP = Duration.ofMillis(250);
@@ -26,13 +29,17 @@ public final class ScanOverlap {
 	private static final Duration LONG_OVERLAP = Duration.ofSeconds(10);
 
 	/**
-	 * The interval between full scans is divided by this number when one is requested.
+	 * Once a caller has requested a full scan, that scan is due after the usual interval
+	 * between full scans, divided by this number.
 	 */
 	private static final int REQUESTED_FULL_SCANS = 10;
 
 	private final OldSnapshot snapshot;
 
-	/** Where the next scan begins at the latest. */
+	/**
+	 * The timestamp from which the next scan reads, unless it has a reason to begin
+	 * earlier.
+	 */
 	private Instant next = START;
 
 	private Instant nextLong = START;
@@ -64,8 +71,9 @@ public final class ScanOverlap {
 
 	/**
 	 * Begin a scan.
-	 * @param minFullScanInterval how long the caller can do without a full scan, even
-	 * without an old snapshot
+	 * @param minFullScanInterval the minimum time between two scans from the start of the
+	 * index, unless one is requested. It applies even while no long transaction holds
+	 * back vacuum.
 	 * @return the time from which it must read
 	 */
 	public synchronized Instant begin(Duration minFullScanInterval) {
@@ -83,7 +91,8 @@ public final class ScanOverlap {
 			this.nextLong = now.minus(LONG_OVERLAP);
 			this.longAt = nanos;
 		}
-		// the clock may have been set back
+		// Never begin later than shortly before now, in case the database's clock was set
+		// back.
 		moveBack(now.minus(SHORT_OVERLAP));
 		Instant since = this.next;
 		this.next = now.minus(SHORT_OVERLAP);
@@ -91,7 +100,8 @@ public final class ScanOverlap {
 	}
 
 	/**
-	 * Let the next scan begin no later than a row that is known to be there.
+	 * Make the next scan begin at the given time or earlier, so that it finds a row that
+	 * is known to have this timestamp.
 	 */
 	public synchronized void moveBack(Instant time) {
 		if (time.isBefore(this.next)) {

@@ -1,6 +1,6 @@
 /**
- * Decides how far back repeated scans read, so that an old snapshot does not slow them
- * down.
+ * Decides how far back repeated index scans read. This keeps them fast while a long
+ * transaction holds an old snapshot, which keeps vacuum from removing dead index entries.
  * <p>
  * Under an old snapshot, a job may have to wait for the next full scan in two cases. It
  * was committed more than 10 seconds after its due time. Or it has been due for that

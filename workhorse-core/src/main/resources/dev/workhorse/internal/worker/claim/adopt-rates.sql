@@ -1,6 +1,6 @@
--- Converts the rate limit state that nodes of schema version 1 left for a queue. Deletes the queue's token buckets from
--- start_rate, and logs the used tokens in start_log as job starts at the current time. The schema upgrade cannot do
--- this, because only the nodes know the configured rates.
+-- Migrates a queue's rate limit state from the format of schema version 1 to the current one. Deletes the queue's token
+-- buckets from start_rate, and logs the used tokens in start_log as job starts at the current time. The schema upgrade
+-- cannot do this, because only the nodes know the configured rates.
 -- Locks: the rows of start_rate that it moves.
 -- Index: start_rate_pk.
 with moved as (

@@ -1,7 +1,7 @@
 -- Returns whether another live node serves a queue with a different configuration, and so could start a job that this
 -- node would not. That is the case if the other node handles a job type that this node does not, or has other queue
--- limits or other batch linger settings. Before this node's first heartbeat, any other node of the queue counts as
--- different.
+-- limits or other settings for how long a batch waits to fill. Before this node's first heartbeat, any other node of
+-- the queue counts as different.
 -- Locks: none.
 -- Index: worker_pk; it scans worker, which has a row for each node.
 select exists (

@@ -1,5 +1,5 @@
 -- Makes a job of an ordered queue occupy its concurrency key until it ends, so that no other job of that key starts
--- before. Used when a test claims a job by hand; ordinary claims set holds_key themselves.
+-- until then. Used when a test claims and runs one job on its own thread; ordinary claims set holds_key themselves.
 -- Locks: the job_run row.
 -- Index: job_run_pk.
 update workhorse.job_run

@@ -1,6 +1,6 @@
 -- Defines queue_state, one row with the inputs of a claim from a queue without limits. at is the time of the claim,
--- held_back has the ids of the jobs that must wait for a lingering handler, and capacity is :max_jobs, or 0 while the
--- queue is paused.
+-- held_back has the ids of the jobs that must wait for a lingering handler (one that still runs after its attempt
+-- ended), and capacity is :max_jobs, or 0 while the queue is paused.
 -- Index: queue_control_pk.
 queue_state as materialized (
   select

@@ -1,12 +1,12 @@
--- Takes jobs whose lease has expired away from their worker, and makes them ready again. Raises their fence, so that
--- the old attempt can write nothing more. Returns each job, with its queue if it is ready again, and with its type if
--- its handler had started.
+-- Takes jobs whose lease has expired away from their worker, and makes them ready again. Increments their fencing token
+-- (fence), so that the old attempt can write nothing more. Returns each job, with its queue if it is ready again, and
+-- with its type if its handler had started.
 -- - A prefetched job whose handler had not started, as far as heartbeats and stored steps show, gets its attempt back.
 -- - If the node has died, the job's crash count goes up. The exception is a job with an earlier crash that had not
 --   started: the start of such a job is stored at once, so it cannot have caused this crash.
 -- - If the node is live, the handler is recorded in lingering_handler until it returns.
--- - A job ends instead of becoming ready if it was cancelled or a newer job waits for it (see overruled.part.sql). It
---   also ends, as cancelled, if its purge was requested and its handler had not started.
+-- - A job ends instead of becoming ready if it was cancelled, or a newer job with its key waits to replace it (see
+--   overruled.part.sql). It also ends, as cancelled, if its purge was requested and its handler had not started.
 -- Locks: the job_run rows, in the order of their ids; skips locked ones. Checks the lease again under the lock.
 -- Indexes: job_run_pk, checkpoint_pk, worker_pk, job_pk.
 with moment as materialized (

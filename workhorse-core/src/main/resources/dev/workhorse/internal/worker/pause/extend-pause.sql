@@ -1,5 +1,5 @@
 -- Pauses a queue for :delay_ms at the request of a job's handler. Does nothing if the queue is already paused for
--- longer, or if the job was erased. An open circuit breaker stays open.
+-- longer, or if the job's data was erased on request. An open circuit breaker stays open.
 -- Locks: the queue's row in queue_control, and waits for it.
 -- Indexes: queue_control_pk, job_pk.
 insert into workhorse.queue_control (queue, paused_at, paused_by, reason, source, until)

@@ -1,6 +1,6 @@
 -- Opens the circuit breaker of a queue, which pauses the queue after repeated failures. Does nothing if the breaker is
 -- already open, and leaves any other pause unchanged. The first trial job (probe) is due in a second. The failed
--- :job_ids are stored in probed, like failed probes, so that every node can tell which jobs failed.
+-- :job_ids are stored in the column probed, like failed probes, so that every node can tell which jobs failed.
 -- Locks: the queue's row in queue_control, and waits for it.
 -- Index: queue_control_pk.
 insert into workhorse.queue_control (

@@ -1,6 +1,6 @@
 -- Tags the transaction of a batch handler with the advisory locks of its jobs' attempts, so that other nodes can find
--- and terminate it. Also lists the attempts in a transaction-local setting, which tells may_write_step that their steps
--- need no row lock.
+-- and terminate it. Also lists the attempts in a transaction-local setting, which tells the function may_write_step
+-- that it can store their checkpoints without locking their job_run rows.
 -- Locks: a shared advisory lock for each of the first eight items only, because PostgreSQL's lock table is small.
 -- Indexes: job_run_pk, worker_pk.
 select

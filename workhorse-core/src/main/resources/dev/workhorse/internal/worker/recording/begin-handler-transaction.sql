@@ -1,6 +1,7 @@
 -- Tags the transaction of a transactional handler with the advisory lock of its attempt, so that other nodes can find
--- and terminate it. Also names the attempt in a transaction-local setting, which tells may_write_step that its steps
--- need no row lock. Returns whether the attempt still has its lease.
+-- and terminate it. Also names the attempt in a transaction-local setting, which tells the function may_write_step that
+-- it can store the attempt's checkpoints without locking its job_run row. Returns whether the attempt still has its
+-- lease.
 -- Locks: the attempt's shared advisory lock.
 -- Indexes: job_run_pk, worker_pk.
 select

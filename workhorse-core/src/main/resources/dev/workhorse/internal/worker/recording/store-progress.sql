@@ -1,7 +1,7 @@
 -- Stores the latest progress and log lines of attempts that still have their lease, and returns those attempts. A null
 -- progress or log leaves the stored value unchanged. The values of a later attempt are never overwritten.
--- Locks: each job_run row for key share, so that no erasure overlooks the progress; skips a job that is being ended.
--- Then the rows of job_progress, in the order of the job ids.
+-- Locks: each job_run row for key share, so that a concurrent erasure of the job's data cannot miss the new progress;
+-- skips a job that is being ended. Then the rows of job_progress, in the order of the job ids.
 -- Indexes: job_run_pk, job_progress_pk.
 insert into workhorse.job_progress as progress (job_id, fence, value, stored_at, log)
 select given.job_id, given.fence, cast(given.value as jsonb),
