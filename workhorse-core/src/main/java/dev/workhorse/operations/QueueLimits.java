@@ -44,7 +44,7 @@ public final class QueueLimits {
 	 */
 	public QueueLimits withConcurrency(int jobs) {
 		QueueLimits copy = orElse(this);
-		copy.concurrency = range("concurrency", jobs, MAX_JOBS);
+		copy.concurrency = requireInRange("concurrency", jobs, MAX_JOBS);
 		return copy;
 	}
 
@@ -55,7 +55,7 @@ public final class QueueLimits {
 	 */
 	public QueueLimits withTotalConcurrency(int jobs) {
 		QueueLimits copy = orElse(this);
-		copy.totalConcurrency = range("totalConcurrency", jobs, MAX_JOBS);
+		copy.totalConcurrency = requireInRange("totalConcurrency", jobs, MAX_JOBS);
 		return copy;
 	}
 
@@ -66,7 +66,7 @@ public final class QueueLimits {
 	 */
 	public QueueLimits withConcurrencyPerKey(int jobs) {
 		QueueLimits copy = orElse(this);
-		copy.concurrencyPerKey = range("concurrencyPerKey", jobs, MAX_JOBS);
+		copy.concurrencyPerKey = requireInRange("concurrencyPerKey", jobs, MAX_JOBS);
 		return copy;
 	}
 
@@ -78,7 +78,7 @@ public final class QueueLimits {
 	 */
 	public QueueLimits withRate(int starts, Duration period) {
 		QueueLimits copy = orElse(this);
-		copy.rate = new Rate(range("rateLimit", starts, MAX_STARTS), Bounds.window("ratePeriod", period));
+		copy.rate = new Rate(requireInRange("rateLimit", starts, MAX_STARTS), Bounds.window("ratePeriod", period));
 		return copy;
 	}
 
@@ -90,7 +90,7 @@ public final class QueueLimits {
 	 */
 	public QueueLimits withRatePerKey(int starts, Duration period) {
 		QueueLimits copy = orElse(this);
-		copy.ratePerKey = new Rate(range("rateLimitPerKey", starts, MAX_STARTS),
+		copy.ratePerKey = new Rate(requireInRange("rateLimitPerKey", starts, MAX_STARTS),
 				Bounds.window("ratePeriodPerKey", period));
 		return copy;
 	}
@@ -170,7 +170,7 @@ public final class QueueLimits {
 			.formatted(this.concurrency, this.totalConcurrency, this.concurrencyPerKey, this.rate, this.ratePerKey);
 	}
 
-	private static int range(String field, int value, int max) {
+	private static int requireInRange(String field, int value, int max) {
 		if (value < 1 || value > max) {
 			throw new InvalidRequestException(field, "1 to " + max, Integer.toString(value));
 		}

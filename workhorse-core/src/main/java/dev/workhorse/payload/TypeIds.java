@@ -27,11 +27,11 @@ public final class TypeIds {
 
 	private static final String REST_OF_STRING = "(?:[^\"\\\\]++|\\\\.)*+\"";
 
-	private static final String MEMBER = "\\s*+\"" + PREFIX + REST_OF_STRING + "\\s*+:\\s*+\"" + REST_OF_STRING;
+	private static final String TYPE_ID_MEMBER = "\\s*+\"" + PREFIX + REST_OF_STRING + "\\s*+:\\s*+\"" + REST_OF_STRING;
 
-	private static final Pattern WITH_COMMA = Pattern.compile("," + MEMBER + "|(?<=\\{)" + MEMBER + "\\s*+,?");
+	private static final Pattern TYPE_ID_MEMBER_WITH_COMMA = Pattern.compile("," + TYPE_ID_MEMBER + "|(?<=\\{)" + TYPE_ID_MEMBER + "\\s*+,?");
 
-	private static final Pattern NAME = Pattern.compile("(?<!\\\\)\"" + PREFIX + "(?=" + REST_OF_STRING + "\\s*+:)");
+	private static final Pattern TYPE_ID_NAME_PREFIX = Pattern.compile("(?<!\\\\)\"" + PREFIX + "(?=" + REST_OF_STRING + "\\s*+:)");
 
 	private TypeIds() {
 	}
@@ -52,7 +52,7 @@ public final class TypeIds {
 	 * @return the JSON as Jackson alone writes it
 	 */
 	public static String remove(String json) {
-		return (json.contains(PREFIX)) ? WITH_COMMA.matcher(json).replaceAll("") : json;
+		return (json.contains(PREFIX)) ? TYPE_ID_MEMBER_WITH_COMMA.matcher(json).replaceAll("") : json;
 	}
 
 	/**
@@ -70,9 +70,9 @@ public final class TypeIds {
 			return reader.apply(json);
 		}
 		List<JsonTypeInfo> declared = new ArrayList<>();
-		collect(ResolvableType.forType(type), new HashSet<>(), declared);
+		collectTypeInfos(ResolvableType.forType(type), new HashSet<>(), declared);
 		try {
-			return reader.apply((declared.isEmpty()) ? remove(json) : restore(json));
+			return reader.apply((declared.isEmpty()) ? remove(json) : restoreTypeIdNames(json));
 		}
 		catch (PayloadException ex) {
 			if (declared.stream().anyMatch((info) -> info.defaultImpl() != JsonTypeInfo.class)) {
@@ -85,7 +85,7 @@ public final class TypeIds {
 				// without them if they were kept. A Jackson mix-in may need the type ids
 				// although no annotation was found, or the annotation that was found may
 				// belong to other values.
-				return reader.apply((declared.isEmpty()) ? restore(json) : remove(json));
+				return reader.apply((declared.isEmpty()) ? restoreTypeIdNames(json) : remove(json));
 			}
 			catch (PayloadException second) {
 				ex.addSuppressed(second);
@@ -94,26 +94,26 @@ public final class TypeIds {
 		}
 	}
 
-	private static String restore(String json) {
-		return NAME.matcher(json).replaceAll("\"");
+	private static String restoreTypeIdNames(String json) {
+		return TYPE_ID_NAME_PREFIX.matcher(json).replaceAll("\"");
 	}
 
-	private static void collect(ResolvableType type, Set<Type> visited, List<JsonTypeInfo> found) {
+	private static void collectTypeInfos(ResolvableType type, Set<Type> visited, List<JsonTypeInfo> found) {
 		Class<?> raw = type.resolve();
 		if (raw == null || !visited.add(type.getType())) {
 			return;
 		}
-		collect(type.getComponentType(), visited, found);
+		collectTypeInfos(type.getComponentType(), visited, found);
 		for (ResolvableType argument : type.getGenerics()) {
-			collect(argument, visited, found);
+			collectTypeInfos(argument, visited, found);
 		}
 		if (!raw.getName().startsWith("java.")) {
 			JsonTypeInfo info = AnnotatedElementUtils.findMergedAnnotation(raw, JsonTypeInfo.class);
 			if (info != null) {
 				found.add(info);
 			}
-			collect(type.getSuperType(), visited, found);
-			ReflectionUtils.doWithFields(raw, (field) -> collect(ResolvableType.forField(field), visited, found),
+			collectTypeInfos(type.getSuperType(), visited, found);
+			ReflectionUtils.doWithFields(raw, (field) -> collectTypeInfos(ResolvableType.forField(field), visited, found),
 					(field) -> !Modifier.isStatic(field.getModifiers()));
 		}
 	}

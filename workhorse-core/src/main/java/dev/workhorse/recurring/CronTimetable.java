@@ -24,7 +24,7 @@ import org.springframework.scheduling.support.CronExpression;
  */
 final class CronTimetable implements Timetable {
 
-	private static final int FIELDS = 6;
+	private static final int FIELD_COUNT = 6;
 
 	private static final String[] FIELD_NAMES = { "seconds", "minutes", "hours", "day of the month", "month",
 			"day of the week" };
@@ -49,7 +49,7 @@ final class CronTimetable implements Timetable {
 			cron = CronExpression.parse(expression);
 		}
 		catch (IllegalArgumentException ex) {
-			throw invalid(expression, defect(expression, ex));
+			throw invalid(expression, describeDefect(expression, ex));
 		}
 		CronTimetable timetable = new CronTimetable(cron);
 		if (timetable.local.next(LocalDateTime.of(2000, 1, 1, 0, 0)) == null) {
@@ -64,15 +64,15 @@ final class CronTimetable implements Timetable {
 				"'%s', %s".formatted(expression, defect));
 	}
 
-	private static String defect(String expression, IllegalArgumentException ex) {
+	private static String describeDefect(String expression, IllegalArgumentException ex) {
 		String[] fields = fields(expression);
-		if (fields.length == FIELDS - 1) {
+		if (fields.length == FIELD_COUNT - 1) {
 			return "which has no seconds; write '0 %s'".formatted(expression.strip());
 		}
-		if (fields.length == FIELDS + 1) {
+		if (fields.length == FIELD_COUNT + 1) {
 			return "which has seven fields; leave out the year";
 		}
-		for (int i = 0; i < fields.length && fields.length == FIELDS; i++) {
+		for (int i = 0; i < fields.length && fields.length == FIELD_COUNT; i++) {
 			if (!isValid(i, fields[i])) {
 				return "whose %s '%s' cannot be read%s".formatted(FIELD_NAMES[i], fields[i],
 						(hasWrappingRange(i, fields[i]))
@@ -83,7 +83,7 @@ final class CronTimetable implements Timetable {
 	}
 
 	private static boolean isValid(int index, String field) {
-		String[] alone = Collections.nCopies(FIELDS, "*").toArray(String[]::new);
+		String[] alone = Collections.nCopies(FIELD_COUNT, "*").toArray(String[]::new);
 		alone[index] = field;
 		return CronExpression.isValidExpression(String.join(" ", alone));
 	}

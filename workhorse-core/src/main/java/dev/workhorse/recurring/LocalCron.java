@@ -18,9 +18,9 @@ import org.springframework.scheduling.support.CronExpression;
  */
 final class LocalCron {
 
-	private static final int HOUR = 2;
+	private static final int HOUR_FIELD = 2;
 
-	private static final int DAY = 3;
+	private static final int DAY_FIELD = 3;
 
 	/**
 	 * Limits the search for a matching day. It takes at most 40 years until 29 February
@@ -36,10 +36,10 @@ final class LocalCron {
 
 	LocalCron(CronExpression cron) {
 		String[] fields = cron.toString().strip().split("\\s+", -1);
-		this.everyHour = coversEveryHour(fields[HOUR]);
-		if (fields[DAY].contains("L") || fields[DAY].contains("W")) {
-			this.days = Arrays.stream(fields[DAY].split(",")).map(LocalCron::day).reduce(Predicate::or).orElseThrow();
-			fields[DAY] = "*";
+		this.everyHour = coversEveryHour(fields[HOUR_FIELD]);
+		if (fields[DAY_FIELD].contains("L") || fields[DAY_FIELD].contains("W")) {
+			this.days = Arrays.stream(fields[DAY_FIELD].split(",")).map(LocalCron::dayOfMonthMatcher).reduce(Predicate::or).orElseThrow();
+			fields[DAY_FIELD] = "*";
 			this.candidates = CronExpression.parse(String.join(" ", fields));
 		}
 		else {
@@ -68,7 +68,7 @@ final class LocalCron {
 		return IntStream.range(0, 24).allMatch((hour) -> matches(hours, LocalDate.EPOCH.atTime(hour, 0)));
 	}
 
-	private static Predicate<LocalDate> day(String part) {
+	private static Predicate<LocalDate> dayOfMonthMatcher(String part) {
 		if (part.equals("LW")) {
 			return (date) -> isNearestWeekday(date, date.lengthOfMonth());
 		}

@@ -24,16 +24,16 @@ final class ServedStore {
 
 	private static final Logger logger = LoggerFactory.getLogger(Workhorse.class);
 
-	private static final Duration RETRY = Duration.ofSeconds(5);
+	private static final Duration START_RETRY_DELAY = Duration.ofSeconds(5);
 
 	/** How long a request waits for the store's migration. */
-	private static final Duration MAX_WAIT = Duration.ofSeconds(30);
+	private static final Duration MAX_MIGRATION_WAIT = Duration.ofSeconds(30);
 
 	/**
 	 * A job store that is still starting after this time is reported as having a problem,
 	 * because its database may hang.
 	 */
-	private static final Duration MAX_START = Duration.ofMinutes(1);
+	private static final Duration MAX_START_DURATION = Duration.ofMinutes(1);
 
 	final JobStore declaration;
 
@@ -50,11 +50,11 @@ final class ServedStore {
 
 	private final long addedAt = NodeClock.nanos();
 
-	private final CountDownLatch tried = new CountDownLatch(1);
+	private final CountDownLatch firstStartTried = new CountDownLatch(1);
 
 	private final Consumer<ServedStore> checkLocation;
 
-	private final ReentrantLock opening = new ReentrantLock();
+	private final ReentrantLock schemaPreparationLock = new ReentrantLock();
 
 	private volatile boolean prepared;
 
@@ -111,7 +111,7 @@ final class ServedStore {
 			throw new JobStoreException(this.conflict, null);
 		}
 		try {
-			if (!this.opening.tryLock(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+			if (!this.schemaPreparationLock.tryLock(MAX_MIGRATION_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
 				throw new JobStoreException("Its schema is still being prepared; try again later", null);
 			}
 		}
@@ -127,14 +127,14 @@ final class ServedStore {
 			}
 		}
 		finally {
-			this.opening.unlock();
+			this.schemaPreparationLock.unlock();
 		}
 	}
 
 	void startInBackground(NodeWorker node, Duration delay) {
 		Future<?> unused = this.database.starts.schedule(() -> {
 			if (!this.closed && !start(node)) {
-				startInBackground(node, RETRY);
+				startInBackground(node, START_RETRY_DELAY);
 			}
 		}, delay.toMillis(), TimeUnit.MILLISECONDS);
 	}
@@ -157,7 +157,7 @@ final class ServedStore {
 			this.failure = ex;
 		}
 		finally {
-			this.tried.countDown();
+			this.firstStartTried.countDown();
 		}
 		return this.started;
 	}
@@ -167,9 +167,9 @@ final class ServedStore {
 	 * the deadline.
 	 * @return whether that try has finished
 	 */
-	boolean awaitFirstTry(long deadline) {
+	boolean awaitFirstStartAttempt(long deadline) {
 		try {
-			return this.tried.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+			return this.firstStartTried.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -182,7 +182,7 @@ final class ServedStore {
 	 * upgrading its schema, or waiting for another node to do so.
 	 */
 	boolean isUpgrading() {
-		return this.tried.getCount() > 0 && this.runtime.isUpgrading();
+		return this.firstStartTried.getCount() > 0 && this.runtime.isUpgrading();
 	}
 
 	void stopWorker(Duration grace) {
@@ -216,7 +216,7 @@ final class ServedStore {
 		if (failed != null) {
 			return describe(failed);
 		}
-		if (NodeClock.nanos() - this.addedAt <= MAX_START.toNanos()) {
+		if (NodeClock.nanos() - this.addedAt <= MAX_START_DURATION.toNanos()) {
 			return null;
 		}
 		return (isUpgrading()) ? "still upgrading its schema after a minute" : "still starting after a minute";

@@ -22,9 +22,9 @@ final class StartWait {
 
 	private static final Logger logger = LoggerFactory.getLogger(Workhorse.class);
 
-	private static final Duration PATIENCE = Duration.ofSeconds(10);
+	private static final Duration START_TIMEOUT = Duration.ofSeconds(10);
 
-	private static final Duration STEP = Duration.ofMillis(50);
+	private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
 	private final List<ServedStore> stores;
 
@@ -42,9 +42,9 @@ final class StartWait {
 	 * Wait until each job store has started or failed to start, but for ten seconds at
 	 * most.
 	 */
-	void briefly() {
-		long deadline = System.nanoTime() + PATIENCE.toNanos();
-		this.stores.stream().filter((store) -> !store.awaitFirstTry(deadline)).forEach(StartWait::leaveBehind);
+	void awaitWithTimeout() {
+		long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
+		this.stores.stream().filter((store) -> !store.awaitFirstStartAttempt(deadline)).forEach(StartWait::logStillStarting);
 	}
 
 	/**
@@ -52,41 +52,41 @@ final class StartWait {
 	 * database responds and is upgrading the schema of a store, because that store cannot
 	 * serve requests yet. The other stores of that database may be queued behind it.
 	 */
-	void includingUpgrades() {
+	void awaitIncludingUpgrades() {
 		List<ServedStore> starting = new ArrayList<>(this.stores);
 		long reviewedAt = NodeClock.nanos();
 		while (!starting.isEmpty() && !Thread.currentThread().isInterrupted()) {
-			starting.get(0).awaitFirstTry(System.nanoTime() + STEP.toNanos());
-			starting.removeIf((store) -> store.awaitFirstTry(System.nanoTime()));
+			starting.get(0).awaitFirstStartAttempt(System.nanoTime() + POLL_INTERVAL.toNanos());
+			starting.removeIf((store) -> store.awaitFirstStartAttempt(System.nanoTime()));
 			starting.stream().filter(ServedStore::isUpgrading).forEach((store) -> this.upgrading.add(store.database));
-			if (NodeClock.nanos() - reviewedAt >= PATIENCE.toNanos()) {
+			if (NodeClock.nanos() - reviewedAt >= START_TIMEOUT.toNanos()) {
 				starting.stream()
 					.map((store) -> store.database)
 					.distinct()
 					.toList()
-					.forEach((database) -> review(database, starting));
+					.forEach((database) -> stopWaitingUnlessUpgrading(database, starting));
 				reviewedAt = NodeClock.nanos();
 			}
 		}
 	}
 
-	private void review(StoreDatabase database, List<ServedStore> starting) {
+	private void stopWaitingUnlessUpgrading(StoreDatabase database, List<ServedStore> starting) {
 		List<ServedStore> own = starting.stream().filter((store) -> store.database.equals(database)).toList();
-		if (this.upgrading.remove(database) && answers(database)) {
+		if (this.upgrading.remove(database) && isReachable(database)) {
 			logger.info("Waiting for the upgrade of job stores; {} are left in the database of '{}'", own.size(),
 					own.get(0).name());
 		}
 		else {
-			own.forEach(StartWait::leaveBehind);
+			own.forEach(StartWait::logStillStarting);
 			starting.removeAll(own);
 		}
 	}
 
-	private static boolean answers(StoreDatabase database) {
+	private static boolean isReachable(StoreDatabase database) {
 		AtomicBoolean answered = new AtomicBoolean();
-		SharedThreads.runUntil(System.nanoTime() + PATIENCE.toNanos(), "database-check", () -> {
+		SharedThreads.runUntil(System.nanoTime() + START_TIMEOUT.toNanos(), "database-check", () -> {
 			try (Connection connection = database.workerConnections.getConnection()) {
-				answered.set(connection.isValid((int) PATIENCE.toSeconds()));
+				answered.set(connection.isValid((int) START_TIMEOUT.toSeconds()));
 			}
 			catch (SQLException | RuntimeException ex) {
 				logger.debug("A database that upgrades a job store does not answer", ex);
@@ -95,7 +95,7 @@ final class StartWait {
 		return answered.get();
 	}
 
-	private static void leaveBehind(ServedStore store) {
+	private static void logStillStarting(ServedStore store) {
 		logger.info("Job store '{}' is still starting", store.name());
 	}
 

@@ -22,7 +22,7 @@ final class StoreLocations {
 
 	private final Predicate<ServedStore> isServed;
 
-	private final List<Claim> claims = new ArrayList<>();
+	private final List<SchemaReservation> reservations = new ArrayList<>();
 
 	StoreLocations(StoreSettings settings, Predicate<ServedStore> isServed) {
 		this.settings = settings;
@@ -34,7 +34,7 @@ final class StoreLocations {
 	 * reserved the same schema of the same database.
 	 */
 	void claim(ServedStore store) {
-		Claim claim = new Claim(store, this.settings.schemaOf(store.declaration), store.database.guard.identify(),
+		SchemaReservation claim = new SchemaReservation(store, this.settings.schemaOf(store.declaration), store.database.guard.identify(),
 				cluster(store));
 		try {
 			add(claim).forEach(claim::checkAgainst);
@@ -60,26 +60,26 @@ final class StoreLocations {
 	 * Add a job store's reservation of its schema, and return the reservations of other
 	 * stores that have the same database name and schema name.
 	 */
-	private synchronized List<Claim> add(Claim claim) {
+	private synchronized List<SchemaReservation> add(SchemaReservation claim) {
 		release(claim.store());
-		List<Claim> namesakes = this.claims.stream()
+		List<SchemaReservation> namesakes = this.reservations.stream()
 			.filter((other) -> claim.hasNamesOf(other) && this.isServed.test(other.store()))
 			.toList();
-		this.claims.add(claim);
+		this.reservations.add(claim);
 		return namesakes;
 	}
 
 	synchronized void release(ServedStore store) {
-		this.claims.removeIf((claim) -> claim.store().equals(store));
+		this.reservations.removeIf((claim) -> claim.store().equals(store));
 	}
 
-	private record Claim(ServedStore store, String schema, DatabaseId database, @Nullable Long cluster) {
+	private record SchemaReservation(ServedStore store, String schema, DatabaseId database, @Nullable Long cluster) {
 
-		boolean hasNamesOf(Claim other) {
+		boolean hasNamesOf(SchemaReservation other) {
 			return this.schema.equals(other.schema) && this.database.name().equals(other.database.name());
 		}
 
-		void checkAgainst(Claim earlier) {
+		void checkAgainst(SchemaReservation earlier) {
 			if (this.database.equals(earlier.database) || hasCurrentDatabaseOf(earlier)) {
 				throw new JobStoreException(
 						StoreListing.sameLocation(earlier.store.declaration, this.store.declaration, this.schema),
@@ -87,7 +87,7 @@ final class StoreLocations {
 			}
 		}
 
-		private boolean hasCurrentDatabaseOf(Claim earlier) {
+		private boolean hasCurrentDatabaseOf(SchemaReservation earlier) {
 			try {
 				return this.database.equals(earlier.store.database.guard.identify());
 			}

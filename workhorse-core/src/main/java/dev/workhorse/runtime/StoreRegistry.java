@@ -39,15 +39,15 @@ final class StoreRegistry {
 	/** Stores that are stopping, and still need their database. */
 	private final Set<ServedStore> closing = new HashSet<>();
 
-	private final Set<CompletableFuture<Void>> stops = ConcurrentHashMap.newKeySet();
+	private final Set<CompletableFuture<Void>> pendingStops = ConcurrentHashMap.newKeySet();
 
 	private final StoreLocations locations;
 
-	private final AtomicLong listings = new AtomicLong();
+	private final AtomicLong listingCounter = new AtomicLong();
 
 	private Set<String> reportedConflicts = Set.of();
 
-	private long appliedListing;
+	private long lastAppliedListingNumber;
 
 	private @Nullable NodeWorker node;
 
@@ -73,15 +73,15 @@ final class StoreRegistry {
 	}
 
 	void refresh(JobStores declaration) {
-		long listing = this.listings.incrementAndGet();
+		long listing = this.listingCounter.incrementAndGet();
 		apply(listing, StoreListing.of(declaration.all(), this.settings));
 	}
 
 	private synchronized void apply(long listing, StoreListing declared) {
-		if (listing < this.appliedListing || this.stopping) {
+		if (listing < this.lastAppliedListingNumber || this.stopping) {
 			return;
 		}
-		this.appliedListing = listing;
+		this.lastAppliedListingNumber = listing;
 		for (ServedStore store : all()) {
 			// Reopen a store that was refused, if its conflict (a duplicate name or
 			// schema) has changed or is gone. A store that was added before a conflict
@@ -185,8 +185,8 @@ final class StoreRegistry {
 	// Stop each job store on its own thread, so that the stores' grace periods run at the
 	// same time.
 	private void stopInBackground(Runnable stop) {
-		this.stops.removeIf(CompletableFuture::isDone);
-		this.stops
+		this.pendingStops.removeIf(CompletableFuture::isDone);
+		this.pendingStops
 			.add(CompletableFuture.runAsync(stop, (task) -> SharedThreads.newThread("stores-stop", task).start()));
 	}
 
@@ -209,7 +209,7 @@ final class StoreRegistry {
 	}
 
 	void awaitClosed() {
-		List.copyOf(this.stops).forEach(CompletableFuture::join);
+		List.copyOf(this.pendingStops).forEach(CompletableFuture::join);
 	}
 
 }

@@ -19,13 +19,13 @@ import org.slf4j.MDC;
  */
 record StoreScope(JobStores stores, String name) implements WorkhorseInterceptor {
 
-	private static final ThreadLocal<String> handling = new ThreadLocal<>();
+	private static final ThreadLocal<String> storeOfRunningHandler = new ThreadLocal<>();
 
 	/**
 	 * Whether this thread runs a handler of the store.
 	 */
 	static boolean isHandling(String store) {
-		return store.equals(handling.get());
+		return store.equals(storeOfRunningHandler.get());
 	}
 
 	@Override
@@ -33,12 +33,12 @@ record StoreScope(JobStores stores, String name) implements WorkhorseInterceptor
 		// No need to remove this entry: the code that runs the attempt restores the MDC
 		// afterwards.
 		MDC.put(StoreLoops.MDC_KEY, this.name);
-		handling.set(this.name);
+		storeOfRunningHandler.set(this.name);
 		try {
 			return call(proceed);
 		}
 		finally {
-			handling.remove();
+			storeOfRunningHandler.remove();
 		}
 	}
 

@@ -68,7 +68,7 @@ public final class Workhorse {
 	/**
 	 * The lock for starting and stopping. A stop may hold it for the whole grace period.
 	 */
-	private final Object lifecycle = new Object();
+	private final Object lifecycleLock = new Object();
 
 	private volatile Map<String, HandlerDefinition> handlers;
 
@@ -198,7 +198,7 @@ public final class Workhorse {
 	}
 
 	void start(Supplier<ScheduledExecutorService> timer) {
-		synchronized (this.lifecycle) {
+		synchronized (this.lifecycleLock) {
 			if (this.workerStopped) {
 				stop(Duration.ZERO);
 			}
@@ -239,7 +239,7 @@ public final class Workhorse {
 	 * @param grace how long handlers may still run
 	 */
 	public void stopWorker(Duration grace) {
-		synchronized (this.lifecycle) {
+		synchronized (this.lifecycleLock) {
 			if (isRunning()) {
 				this.stores.stopWorker(grace);
 				this.workerStopped = true;
@@ -253,7 +253,7 @@ public final class Workhorse {
 	 * @param grace how long handlers may still run
 	 */
 	public void stop(Duration grace) {
-		synchronized (this.lifecycle) {
+		synchronized (this.lifecycleLock) {
 			NodeWorker stopping = this.node;
 			if (stopping != null) {
 				this.stores.stop(grace);

@@ -52,8 +52,8 @@ class CursorsByStateIntegrationTests {
 
 	private List<UUID> claimUnderAnOldSnapshot() {
 		OldSnapshot snapshot = this.scene.loops.parts().snapshot();
-		snapshot.onCount(Integer.MAX_VALUE);
-		snapshot.onClock(database.clock().now());
+		snapshot.updateDeadAttempts(Integer.MAX_VALUE);
+		snapshot.updateDatabaseTime(database.clock().now());
 		return this.scene.loops.claim("default", 10);
 	}
 

@@ -71,7 +71,7 @@ public record WorkerSettings(String name, Map<String, QueueSettings> queues, Dur
 	 * the heap.
 	 */
 	int longestClaimedPayload() {
-		long jobs = slots() + (long) this.queues.size() * QueueDispatcher.MAX_AHEAD;
+		long jobs = slots() + (long) this.queues.size() * QueueDispatcher.MAX_PREFETCHED_JOBS;
 		long each = Runtime.getRuntime().maxMemory() / HEAP_PER_CLAIMED / Math.max(1, jobs);
 		return (int) Math.max(SHORT_PAYLOAD, Math.min(Integer.MAX_VALUE, each));
 	}

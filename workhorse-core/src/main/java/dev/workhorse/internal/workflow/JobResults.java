@@ -42,7 +42,7 @@ public final class JobResults {
 	}
 
 	<T> @Nullable T await(UUID jobId, Class<T> type, Duration timeout) {
-		check(jobId, type, timeout);
+		validateAwait(jobId, type, timeout);
 		long start = System.nanoTime();
 		CompletableFuture<EndedJob> ended = this.awaited.register(jobId);
 		EndedJob job = null;
@@ -67,11 +67,11 @@ public final class JobResults {
 		}
 		finally {
 			ended.cancel(false);
-			report(jobId, start, job != null);
+			notifyAwaitEnd(jobId, start, job != null);
 		}
 	}
 
-	private void report(UUID jobId, long start, boolean ended) {
+	private void notifyAwaitEnd(UUID jobId, long start, boolean ended) {
 		Duration waited = Duration.ofNanos(System.nanoTime() - start);
 		this.listeners.tell((listener) -> listener.onAwaitEnd(jobId, waited, ended));
 	}
@@ -90,7 +90,7 @@ public final class JobResults {
 	}
 
 	<T> CompletableFuture<@Nullable T> awaitAsync(UUID jobId, Class<T> type, Duration timeout) {
-		check(jobId, type, timeout);
+		validateAwait(jobId, type, timeout);
 		long start = System.nanoTime();
 		CompletableFuture<EndedJob> ended = this.awaited.register(jobId)
 			.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -107,13 +107,13 @@ public final class JobResults {
 		}, ResultThreads.EXECUTOR);
 		CompletableFuture<?> unused = result.whenComplete((value, failure) -> {
 			ended.cancel(false);
-			report(jobId, start, !ended.isCompletedExceptionally());
+			notifyAwaitEnd(jobId, start, !ended.isCompletedExceptionally());
 		});
 		this.awaited.readSoon(jobId);
 		return result;
 	}
 
-	private void check(@Nullable UUID jobId, @Nullable Class<?> type, @Nullable Duration timeout) {
+	private void validateAwait(@Nullable UUID jobId, @Nullable Class<?> type, @Nullable Duration timeout) {
 		if (jobId == null) {
 			throw new InvalidRequestException("jobId", "the id of a job", "null");
 		}

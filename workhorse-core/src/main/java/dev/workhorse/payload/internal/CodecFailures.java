@@ -15,7 +15,7 @@ public final class CodecFailures {
 	private CodecFailures() {
 	}
 
-	public static PayloadException unrepeatable(Object value, Exception cause) {
+	public static PayloadException cannotWriteTwice(Object value, Exception cause) {
 		return new PayloadException("Cannot write %s as JSON a second time; replace its streams with lists"
 			.formatted(value.getClass().getName()), cause);
 	}

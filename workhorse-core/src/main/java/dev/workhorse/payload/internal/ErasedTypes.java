@@ -23,19 +23,19 @@ public final class ErasedTypes {
 	 * The key of a Jackson writer attribute. If it is set, no extra type ids are written
 	 * inside generic values, which gives the JSON that earlier releases stored.
 	 */
-	public static final Object OMIT = new Object();
+	public static final Object OMIT_TYPE_IDS = new Object();
 
 	private static final Set<JsonTypeInfo.As> WRAPPERS = EnumSet.of(JsonTypeInfo.As.WRAPPER_OBJECT,
 			JsonTypeInfo.As.WRAPPER_ARRAY);
 
 	private final SetupWarnings warnings = SetupWarnings.shared();
 
-	public static boolean isErasable(JsonTypeInfo.@Nullable Value typeInfo) {
+	public static boolean canLoseTypeId(JsonTypeInfo.@Nullable Value typeInfo) {
 		return typeInfo != null && (typeInfo.getInclusionType() == JsonTypeInfo.As.PROPERTY
 				|| WRAPPERS.contains(typeInfo.getInclusionType()));
 	}
 
-	public boolean admitsId(Class<?> type, JsonTypeInfo.As inclusion) {
+	public boolean canWriteTypeIdOrWarn(Class<?> type, JsonTypeInfo.As inclusion) {
 		if (WRAPPERS.contains(inclusion)) {
 			this.warnings.reportOnce(SetupWarning.PAYLOAD_LOSS, type.getName(),
 					"{} is stored without its type id inside a generic value, so it cannot be read back as that class. "

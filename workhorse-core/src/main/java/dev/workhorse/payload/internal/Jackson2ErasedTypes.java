@@ -37,13 +37,13 @@ public final class Jackson2ErasedTypes extends BeanSerializerModifier {
 			JsonSerializer<?> serializer) {
 		JsonTypeInfo.Value typeInfo = config.getAnnotationIntrospector()
 			.findPolymorphicTypeInfo(config, bean.getClassInfo());
-		if (ErasedTypes.isErasable(typeInfo) && serializer instanceof BeanSerializerBase plain) {
+		if (ErasedTypes.canLoseTypeId(typeInfo) && serializer instanceof BeanSerializerBase plain) {
 			return new TypedSerializer(plain, bean.getType(), null);
 		}
 		return serializer;
 	}
 
-	private static @Nullable TypeSerializer prefixed(BeanSerializerBase bean, @Nullable TypeSerializer typeId) {
+	private static @Nullable TypeSerializer withPrefixedPropertyName(BeanSerializerBase bean, @Nullable TypeSerializer typeId) {
 		if (typeId == null || typeId.getTypeInclusion() != JsonTypeInfo.As.PROPERTY) {
 			return typeId;
 		}
@@ -94,15 +94,15 @@ public final class Jackson2ErasedTypes extends BeanSerializerModifier {
 				throws JsonMappingException {
 			JsonSerializer<?> contextual = this.plain.createContextual(context, property);
 			if (isErased(property) && contextual instanceof BeanSerializerBase bean) {
-				return new TypedSerializer(bean, this.type, prefixed(bean, context.findTypeSerializer(this.type)));
+				return new TypedSerializer(bean, this.type, withPrefixedPropertyName(bean, context.findTypeSerializer(this.type)));
 			}
 			return contextual;
 		}
 
 		@Override
 		public void serialize(Object value, JsonGenerator generator, SerializerProvider context) throws IOException {
-			if (this.typeId == null || context.getAttribute(ErasedTypes.OMIT) != null
-					|| !Jackson2ErasedTypes.this.erased.admitsId(this.type.getRawClass(),
+			if (this.typeId == null || context.getAttribute(ErasedTypes.OMIT_TYPE_IDS) != null
+					|| !Jackson2ErasedTypes.this.erased.canWriteTypeIdOrWarn(this.type.getRawClass(),
 							this.typeId.getTypeInclusion())) {
 				this.plain.serialize(value, generator, context);
 			}

@@ -34,18 +34,18 @@ public final class Jackson2TypedDates extends SimpleModule {
 
 	@Override
 	public void setupModule(SetupContext context) {
-		context.addBeanDeserializerModifier(new ByType());
-		context.insertAnnotationIntrospector(new ByAnnotation());
+		context.addBeanDeserializerModifier(new WrapDefaultDeserializers());
+		context.insertAnnotationIntrospector(new WrapAnnotatedDeserializers());
 	}
 
-	private static final class ByType extends BeanDeserializerModifier {
+	private static final class WrapDefaultDeserializers extends BeanDeserializerModifier {
 
 		@Override
 		public JsonDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription bean,
 				JsonDeserializer<?> deserializer) {
-			return (TypedDates.isChecked(bean.getBeanClass())
+			return (TypedDates.isDateOrTimeType(bean.getBeanClass())
 					&& deserializer.getClass().getName().startsWith("com.fasterxml.jackson."))
-							? new Exact(deserializer, JsonFormat.Value.empty()) : deserializer;
+							? new ExactDateDeserializer(deserializer, JsonFormat.Value.empty()) : deserializer;
 		}
 
 	}
@@ -55,7 +55,7 @@ public final class Jackson2TypedDates extends SimpleModule {
 	 * {@code @JsonDeserialize(using = ...)}. Jackson does not pass such a deserializer to
 	 * a {@code BeanDeserializerModifier}.
 	 */
-	private static final class ByAnnotation extends NopAnnotationIntrospector {
+	private static final class WrapAnnotatedDeserializers extends NopAnnotationIntrospector {
 
 		@Override
 		public @Nullable Object findDeserializer(Annotated member) {
@@ -63,29 +63,29 @@ public final class Jackson2TypedDates extends SimpleModule {
 			if (declared == null || !declared.using().getName().startsWith("com.fasterxml.jackson.datatype.jsr310.")) {
 				return null;
 			}
-			return new Exact(ClassUtil.createInstance(declared.using(), true), JsonFormat.Value.empty());
+			return new ExactDateDeserializer(ClassUtil.createInstance(declared.using(), true), JsonFormat.Value.empty());
 		}
 
 	}
 
-	private static final class Exact extends DelegatingDeserializer {
+	private static final class ExactDateDeserializer extends DelegatingDeserializer {
 
 		private final JsonFormat.Value format;
 
-		Exact(JsonDeserializer<?> lenient, JsonFormat.Value format) {
+		ExactDateDeserializer(JsonDeserializer<?> lenient, JsonFormat.Value format) {
 			super(lenient);
 			this.format = format;
 		}
 
 		@Override
 		protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> lenient) {
-			return new Exact(lenient, this.format);
+			return new ExactDateDeserializer(lenient, this.format);
 		}
 
 		@Override
 		public JsonDeserializer<?> createContextual(DeserializationContext context, @Nullable BeanProperty property)
 				throws JsonMappingException {
-			return new Exact(
+			return new ExactDateDeserializer(
 					context.handleSecondaryContextualization(getDelegatee(), property,
 							context.constructType(handledType())),
 					findFormatOverrides(context, property, handledType()));
@@ -96,7 +96,7 @@ public final class Jackson2TypedDates extends SimpleModule {
 			String text = (parser.hasToken(JsonToken.VALUE_STRING) || parser.hasToken(JsonToken.VALUE_NUMBER_INT))
 					? parser.getText() : "";
 			Object value = super.deserialize(parser, context);
-			if (value == null || this.format.isLenient() || !TypedDates.isChecked(handledType())
+			if (value == null || this.format.isLenient() || !TypedDates.isDateOrTimeType(handledType())
 					|| TypedDates.isExact(text, value, () -> dateFormat(context), (other) -> read(other, context))) {
 				return value;
 			}

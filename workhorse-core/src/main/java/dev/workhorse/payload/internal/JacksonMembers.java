@@ -22,7 +22,7 @@ public final class JacksonMembers {
 	/**
 	 * These annotations let an object have members that its deserializer does not list.
 	 */
-	public static final List<Class<? extends Annotation>> OPENING = List.of(JsonUnwrapped.class, JsonAnySetter.class,
+	public static final List<Class<? extends Annotation>> ANNOTATIONS_ALLOWING_UNLISTED_MEMBERS = List.of(JsonUnwrapped.class, JsonAnySetter.class,
 			JsonTypeInfo.class);
 
 	/**

@@ -43,7 +43,7 @@ public final class TypedDates {
 	 * Matches trailing text that a date parser may ignore without losing information,
 	 * such as {@code T00:00:00Z}.
 	 */
-	private static final Pattern EMPTY_REST = Pattern.compile("[TZ0\\s:.+]*");
+	private static final Pattern IGNORABLE_SUFFIX = Pattern.compile("[TZ0\\s:.+]*");
 
 	private static final Pattern ISO_TIME = Pattern
 		.compile("(?<minute>\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d)(:\\d\\d(\\.\\d+)?)?(?<offset>Z|[+-][\\d:]+)?");
@@ -53,10 +53,10 @@ public final class TypedDates {
 	 * precise than the format: the time of day, or its seconds. A time zone offset alone
 	 * does not match.
 	 */
-	private static final Pattern FINER_REST = Pattern.compile("T.*|[:.][\\d:.]+(Z|\\+[0:]+)?");
+	private static final Pattern MORE_PRECISE_SUFFIX = Pattern.compile("T.*|[:.][\\d:.]+(Z|\\+[0:]+)?");
 
 	/** A day of the month that exists in every month, as does the day after it. */
-	private static final int COMMON_DAY = 27;
+	private static final int DAY_IN_EVERY_MONTH = 27;
 
 	private TypedDates() {
 	}
@@ -65,7 +65,7 @@ public final class TypedDates {
 	 * Return whether the class is a date, time or time zone type, whose parsed values
 	 * must be checked with {@link #isExact}.
 	 */
-	public static boolean isChecked(Class<?> type) {
+	public static boolean isDateOrTimeType(Class<?> type) {
 		return Temporal.class.isAssignableFrom(type) || Date.class.isAssignableFrom(type)
 				|| Calendar.class.isAssignableFrom(type) || type == TimeZone.class;
 	}
@@ -102,7 +102,7 @@ public final class TypedDates {
 			// says so.
 			return !zone.getID().equals("GMT") || text.equals("GMT");
 		}
-		return (value instanceof Temporal) ? hasItsDay(text, value, reader) : fits(text, format.get());
+		return (value instanceof Temporal) ? dayExistsInMonth(text, value, reader) : matchesFormatStrictly(text, format.get());
 	}
 
 	/**
@@ -111,14 +111,14 @@ public final class TypedDates {
 	 * application's, so detect this by parsing altered text: the day was moved if the day
 	 * before gives the same value, and the 27th does not.
 	 */
-	private static boolean hasItsDay(String text, Object value, Function<String, @Nullable Object> reader) {
-		for (int day = COMMON_DAY + 2; day <= 31; day++) {
+	private static boolean dayExistsInMonth(String text, Object value, Function<String, @Nullable Object> reader) {
+		for (int day = DAY_IN_EVERY_MONTH + 2; day <= 31; day++) {
 			String digits = String.valueOf(day);
 			for (int at = text.indexOf(digits); at >= 0; at = text.indexOf(digits, at + 1)) {
 				String before = text.substring(0, at);
 				String after = text.substring(at + digits.length());
 				if (value.equals(reader.apply(before + (day - 1) + after))
-						&& !value.equals(reader.apply(before + COMMON_DAY + after))) {
+						&& !value.equals(reader.apply(before + DAY_IN_EVERY_MONTH + after))) {
 					return false;
 				}
 			}
@@ -126,7 +126,7 @@ public final class TypedDates {
 		return true;
 	}
 
-	private static boolean fits(String text, Format format) {
+	private static boolean matchesFormatStrictly(String text, Format format) {
 		DateFormat strict = (DateFormat) format.parser().clone();
 		strict.setLenient(false);
 		String pattern = (strict instanceof SimpleDateFormat simple) ? simple.toPattern() : "";
@@ -145,11 +145,11 @@ public final class TypedDates {
 			return false;
 		}
 		String rest = text.substring(position.getIndex());
-		if (pattern.isEmpty() || EMPTY_REST.matcher(rest).matches()) {
+		if (pattern.isEmpty() || IGNORABLE_SUFFIX.matcher(rest).matches()) {
 			return true;
 		}
 		Matcher time = ISO_TIME.matcher(text);
-		return time.matches() && FINER_REST.matcher(rest).matches()
+		return time.matches() && MORE_PRECISE_SUFFIX.matcher(rest).matches()
 				&& (!rest.startsWith("T") || isOnWrittenDay(time, format.zone()));
 	}
 

@@ -78,7 +78,7 @@ public record DirectStartPolicy(Map<String, QueueDispatcher> dispatchers, Result
 	 */
 	private static boolean queueAllows(QueueDispatcher dispatcher) {
 		return !dispatcher.state().mayHaveBacklog() && !dispatcher.isFailing() && dispatcher.hasCurrentLimits()
-				&& dispatcher.breaker().isFullyClosed() && !dispatcher.nodeSlots().areInDemand();
+				&& dispatcher.breaker().isFullyClosed() && !dispatcher.nodeSlots().isPermitHeldOrAwaited();
 	}
 
 }

@@ -8,7 +8,7 @@ import java.time.Duration;
  */
 final class HandlerSpeed {
 
-	private static final double WEIGHT = 0.1;
+	private static final double NEW_SAMPLE_WEIGHT = 0.1;
 
 	private volatile double averageNanos = Double.MAX_VALUE;
 
@@ -17,7 +17,7 @@ final class HandlerSpeed {
 		boolean slower = nanos > average || average == Double.MAX_VALUE;
 		// No lock: an update that is lost to another thread only leaves the average
 		// slightly outdated.
-		this.averageNanos = (slower) ? nanos : average + WEIGHT * (nanos - average);
+		this.averageNanos = (slower) ? nanos : average + NEW_SAMPLE_WEIGHT * (nanos - average);
 	}
 
 	/**

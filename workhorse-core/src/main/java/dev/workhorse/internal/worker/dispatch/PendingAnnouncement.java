@@ -17,12 +17,12 @@ final class PendingAnnouncement {
 
 	private @Nullable Pending pending;
 
-	private boolean unclaimed;
+	private boolean addedSinceLastClaim;
 
 	synchronized void add(ScanHint scanHint, Consumer<ScanHint> notifier) {
 		this.pending = new Pending((this.pending != null) ? this.pending.scanHintNow().and(scanHint) : scanHint,
 				notifier, NodeClock.nanos());
-		this.unclaimed = true;
+		this.addedSinceLastClaim = true;
 	}
 
 	/**
@@ -31,8 +31,8 @@ final class PendingAnnouncement {
 	 * previous claim, in order to start them itself
 	 */
 	synchronized boolean beginClaim() {
-		boolean fresh = this.unclaimed;
-		this.unclaimed = false;
+		boolean fresh = this.addedSinceLastClaim;
+		this.addedSinceLastClaim = false;
 		return fresh;
 	}
 

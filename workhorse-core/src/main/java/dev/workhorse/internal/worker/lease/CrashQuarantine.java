@@ -45,10 +45,10 @@ public final class CrashQuarantine {
 	 * @param awaited whether a caller on this node waits for the result of a job
 	 */
 	public boolean admit(Attempt attempt, PostgresLeases leases, Predicate<UUID> awaited) {
-		if (!isSuspect(attempt)) {
+		if (!isSuspectedOfCrashing(attempt)) {
 			return true;
 		}
-		if (!tryEnter(attempt, awaited)) {
+		if (!tryAdmit(attempt, awaited)) {
 			return false;
 		}
 		if (leases.tryBegin(attempt.lease())) {
@@ -61,24 +61,24 @@ public final class CrashQuarantine {
 	// Whether the job was running when a node crashed, and could crash this node too. A
 	// job without attempts left, or with too many crashes, cannot: it fails without a
 	// call of its handler.
-	private static boolean isSuspect(Attempt attempt) {
+	private static boolean isSuspectedOfCrashing(Attempt attempt) {
 		int crashes = attempt.job().crashes();
 		return crashes > 0 && crashes < ClaimedJob.MAX_CRASHES && attempt.attempt() <= attempt.maxAttempts();
 	}
 
-	private static boolean isLastChance(Attempt attempt) {
+	private static boolean isOneCrashFromFailing(Attempt attempt) {
 		return attempt.job().crashes() == ClaimedJob.MAX_CRASHES - 1;
 	}
 
-	private synchronized boolean tryEnter(Attempt attempt, Predicate<UUID> awaited) {
+	private synchronized boolean tryAdmit(Attempt attempt, Predicate<UUID> awaited) {
 		forgetEnded();
-		boolean free = (isLastChance(attempt)) ? this.running.isEmpty()
-				: this.running.stream().noneMatch(CrashQuarantine::isLastChance);
+		boolean free = (isOneCrashFromFailing(attempt)) ? this.running.isEmpty()
+				: this.running.stream().noneMatch(CrashQuarantine::isOneCrashFromFailing);
 		if (!free && !attempt.isOverdueIn(MAX_DURATION) && !awaited.test(attempt.jobId())) {
 			this.waiting.add(attempt);
 			return false;
 		}
-		attempt.ownership().onSettled(() -> next().forEach(Attempt::release));
+		attempt.ownership().onSettled(() -> nextAttemptsToRelease().forEach(Attempt::release));
 		this.running.add(attempt);
 		return true;
 	}
@@ -91,14 +91,14 @@ public final class CrashQuarantine {
 		return this.waiting.stream().filter((attempt) -> attempt.jobId().equals(jobId)).toList();
 	}
 
-	private synchronized List<Attempt> next() {
+	private synchronized List<Attempt> nextAttemptsToRelease() {
 		forgetEnded();
 		if (!this.running.isEmpty() || this.waiting.isEmpty()) {
 			return List.of();
 		}
 		Attempt first = this.waiting.get(0);
-		return (isLastChance(first)) ? List.of(first)
-				: this.waiting.stream().filter((attempt) -> !isLastChance(attempt)).toList();
+		return (isOneCrashFromFailing(first)) ? List.of(first)
+				: this.waiting.stream().filter((attempt) -> !isOneCrashFromFailing(attempt)).toList();
 	}
 
 	private void forgetEnded() {

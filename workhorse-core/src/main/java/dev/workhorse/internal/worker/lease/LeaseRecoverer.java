@@ -31,7 +31,7 @@ public final class LeaseRecoverer {
 	 * The expired leases that the last search found, with the time when each was first
 	 * found.
 	 */
-	private Map<Lease, Long> suspects = Map.of();
+	private Map<Lease, Long> firstSeenExpiredAt = Map.of();
 
 	public LeaseRecoverer(PostgresLeases leases, Heartbeat heartbeat, Listeners listeners) {
 		this.leases = leases;
@@ -60,8 +60,8 @@ public final class LeaseRecoverer {
 			found = List.of();
 		}
 		Map<Lease, Long> seen = new HashMap<>();
-		found.forEach((expired) -> seen.put(expired.lease(), this.suspects.getOrDefault(expired.lease(), now)));
-		this.suspects = seen;
+		found.forEach((expired) -> seen.put(expired.lease(), this.firstSeenExpiredAt.getOrDefault(expired.lease(), now)));
+		this.firstSeenExpiredAt = seen;
 		// If the job's node is still alive, wait two more heartbeat intervals before
 		// taking the job away. That node cannot renew a lease while another transaction
 		// has locked the job's row.

@@ -34,7 +34,7 @@ public final class ManualLeases extends Loop {
 	 * A lock that keeps this loop from renewing a lease while {@link #recoverCrashed()}
 	 * expires that lease and recovers its job.
 	 */
-	private final Object renewal = new Object();
+	private final Object renewalLock = new Object();
 
 	private @Nullable DataSource sharedPool;
 
@@ -42,7 +42,7 @@ public final class ManualLeases extends Loop {
 	 * How many callers are running a job on their own thread right now; guarded by this
 	 * object's monitor.
 	 */
-	private int runs;
+	private int activeRuns;
 
 	public ManualLeases(Heartbeat heartbeat, PostgresLeases leases, OwnedAttempts owned) {
 		super("lease-renewer");
@@ -73,7 +73,7 @@ public final class ManualLeases extends Loop {
 				// those jobs as expired.
 				renew(Duration.ZERO);
 			}
-			this.heartbeat.assumeBeat();
+			this.heartbeat.assumeHeartbeatSucceeded();
 			return run.get();
 		}
 		catch (DataAccessException | TransactionException ex) {
@@ -105,7 +105,7 @@ public final class ManualLeases extends Loop {
 		for (Attempt attempt : this.owned.all()) {
 			if (attempt.hasCrashedOnThisThread()) {
 				attempt.steps().effects().storeDeferred();
-				synchronized (this.renewal) {
+				synchronized (this.renewalLock) {
 					this.leases.expire(attempt.lease());
 					runsAgain |= !this.leases.recover(List.of(attempt.lease())).isEmpty();
 				}
@@ -119,18 +119,18 @@ public final class ManualLeases extends Loop {
 		if (!isRunning()) {
 			start(this.heartbeat.interval());
 		}
-		return this.runs++ > 0;
+		return this.activeRuns++ > 0;
 	}
 
 	private synchronized void endRun() {
-		this.runs--;
+		this.activeRuns--;
 	}
 
 	private synchronized boolean stopIfIdle() {
-		if (this.runs == 0) {
+		if (this.activeRuns == 0) {
 			stop();
 		}
-		return this.runs == 0;
+		return this.activeRuns == 0;
 	}
 
 	@Override
@@ -158,7 +158,7 @@ public final class ManualLeases extends Loop {
 			.filter((attempt) -> attempt.thread().isEntered() && attempt.sinceClaim().compareTo(minAge) >= 0)
 			.toList();
 		if (!running.isEmpty()) {
-			synchronized (this.renewal) {
+			synchronized (this.renewalLock) {
 				this.leases.renew(running);
 			}
 		}

@@ -26,42 +26,42 @@ public final class Breaker {
 	 * After the breaker has closed, the concurrency grows by one job after each such
 	 * interval, and by one for each success.
 	 */
-	public static final Duration STEP = Duration.ofSeconds(1);
+	public static final Duration RAMP_UP_INTERVAL = Duration.ofSeconds(1);
 
 	private final int threshold;
 
 	private final boolean strict;
 
-	private final AtomicInteger failures = new AtomicInteger();
+	private final AtomicInteger consecutiveFailures = new AtomicInteger();
 
 	/**
 	 * The current series of consecutive failures: for each phase (a job type and how far
 	 * its handler had got), one job that failed in it.
 	 */
-	private final Map<Phase, UUID> failed = new ConcurrentHashMap<>();
+	private final Map<Phase, UUID> failedJobByPhase = new ConcurrentHashMap<>();
 
 	/**
 	 * Why the breaker must open. Set when the failures reach the threshold, and cleared
 	 * once the database has stored that the breaker is open.
 	 */
-	private final AtomicReference<@Nullable Opening> opening = new AtomicReference<>();
+	private final AtomicReference<@Nullable Opening> unstoredOpening = new AtomicReference<>();
 
 	private final AtomicInteger successesSinceClosing = new AtomicInteger();
 
-	private volatile Runnable revocation = () -> {
+	private volatile Runnable revokePrefetchAction = () -> {
 	};
 
 	private final AtomicReference<State> state = new AtomicReference<>(State.CLOSED);
 
 	private volatile boolean probeDue;
 
-	private volatile @Nullable DeferredProbe deferred;
+	private volatile @Nullable DeferredProbe deferredProbe;
 
 	/**
 	 * The id of this node's latest trial job (probe) if that job had failed before the
 	 * trial, and otherwise {@code null}.
 	 */
-	private volatile @Nullable UUID failedProbe;
+	private volatile @Nullable UUID previouslyFailedProbeJob;
 
 	private volatile long closedAt = NodeClock.nanos();
 
@@ -85,11 +85,11 @@ public final class Breaker {
 	 * the queue's dispatcher.
 	 */
 	public void onClaimsAheadRevoked(Runnable revocation) {
-		this.revocation = revocation;
+		this.revokePrefetchAction = revocation;
 	}
 
 	void revokeClaimsAhead() {
-		this.revocation.run();
+		this.revokePrefetchAction.run();
 	}
 
 	/**
@@ -102,7 +102,7 @@ public final class Breaker {
 	}
 
 	public void onSuccess(Phase call) {
-		if (this.failures.get() > 0 && showsRecovery(call, this.failed.keySet())) {
+		if (this.consecutiveFailures.get() > 0 && showsRecovery(call, this.failedJobByPhase.keySet())) {
 			forgetFailures();
 		}
 		if (this.state.get() == State.RECOVERING) {
@@ -116,20 +116,20 @@ public final class Breaker {
 	 * {@link QueuePauses#storeOpening} stores that later.
 	 */
 	public void onFailure(Phase call, UUID jobId, String errorType, Duration sinceClaim) {
-		if (this.threshold == 0 || isOpen() || sinceClaim.compareTo(sinceClosing()) > 0) {
+		if (this.threshold == 0 || isOpen() || sinceClaim.compareTo(timeSinceClosing()) > 0) {
 			return;
 		}
-		this.failed.put(call, jobId);
-		if (this.failures.incrementAndGet() >= this.threshold) {
+		this.failedJobByPhase.put(call, jobId);
+		if (this.consecutiveFailures.incrementAndGet() >= this.threshold) {
 			String reason = "%d failures in a row, the last with %s".formatted(this.threshold, errorType);
-			this.opening.set(new Opening(reason, List.copyOf(this.failed.values())));
+			this.unstoredOpening.set(new Opening(reason, List.copyOf(this.failedJobByPhase.values())));
 			revokeClaimsAhead();
 		}
 	}
 
 	private void forgetFailures() {
-		this.failures.set(0);
-		this.failed.clear();
+		this.consecutiveFailures.set(0);
+		this.failedJobByPhase.clear();
 	}
 
 	/**
@@ -138,11 +138,11 @@ public final class Breaker {
 	 * @param store writes to the database; if it throws, the next call tries again
 	 */
 	void storeOpening(Consumer<Opening> store) {
-		Opening due = this.opening.get();
+		Opening due = this.unstoredOpening.get();
 		if (due != null) {
 			store.accept(due);
 			forgetFailures();
-			this.opening.set(null);
+			this.unstoredOpening.set(null);
 		}
 	}
 
@@ -171,7 +171,7 @@ public final class Breaker {
 	 * Whether the breaker is closed, has finished recovering, and is not about to open.
 	 */
 	public boolean isFullyClosed() {
-		return this.opening.get() == null && this.state.get() == State.CLOSED;
+		return this.unstoredOpening.get() == null && this.state.get() == State.CLOSED;
 	}
 
 	public boolean isProbeDue() {
@@ -181,7 +181,7 @@ public final class Breaker {
 	/**
 	 * Start no further trial job (probe) until a poll reports that one is due.
 	 */
-	public void onProbeTaken() {
+	public void clearProbeDue() {
 		this.probeDue = false;
 	}
 
@@ -191,11 +191,11 @@ public final class Breaker {
 	 * the trial starts.
 	 */
 	public void onProbeStarted(UUID jobId, Collection<UUID> failedJobs) {
-		this.failedProbe = (failedJobs.contains(jobId)) ? jobId : null;
+		this.previouslyFailedProbeJob = (failedJobs.contains(jobId)) ? jobId : null;
 	}
 
 	boolean hadFailed(UUID probe) {
-		return probe.equals(this.failedProbe);
+		return probe.equals(this.previouslyFailedProbeJob);
 	}
 
 	/**
@@ -203,11 +203,11 @@ public final class Breaker {
 	 * to another node. That time can be long after the trial was planned, if the previous
 	 * trial job was slow.
 	 */
-	public Instant deferringSince(Instant planned, Instant now) {
-		DeferredProbe probe = this.deferred;
+	public Instant probeDeferredSince(Instant planned, Instant now) {
+		DeferredProbe probe = this.deferredProbe;
 		if (probe == null || !probe.planned().equals(planned)) {
 			probe = new DeferredProbe(planned, now);
-			this.deferred = probe;
+			this.deferredProbe = probe;
 		}
 		return probe.since();
 	}
@@ -220,7 +220,7 @@ public final class Breaker {
 		if (this.state.get() != State.RECOVERING) {
 			return concurrency;
 		}
-		long slots = 1 + this.successesSinceClosing.get() + sinceClosing().dividedBy(STEP);
+		long slots = 1 + this.successesSinceClosing.get() + timeSinceClosing().dividedBy(RAMP_UP_INTERVAL);
 		if (slots >= concurrency) {
 			// Change the state only if it is still RECOVERING, because a poll may have
 			// opened the breaker again meanwhile.
@@ -229,7 +229,7 @@ public final class Breaker {
 		return (int) Math.min(slots, concurrency);
 	}
 
-	private Duration sinceClosing() {
+	private Duration timeSinceClosing() {
 		return Duration.ofNanos(NodeClock.nanos() - this.closedAt);
 	}
 

@@ -24,23 +24,23 @@ final class CrowdedQueue {
 
 	private static final SqlStatement FIND_HANDLED_JOB = SqlStatement.load(CrowdedQueue.class, "find-handled-job.sql");
 
-	private static final int SLICE = 2_000;
+	private static final int JOBS_PER_SCAN = 2_000;
 
 	/**
 	 * How far each poll reads back before the previous one. A job can be committed or
 	 * made ready some time after its due time, and would otherwise be missed.
 	 */
-	private static final Duration OVERLAP = Duration.ofSeconds(10);
+	private static final Duration SCAN_OVERLAP = Duration.ofSeconds(10);
 
 	private final SchemaJdbc jdbc;
 
 	private final String queue;
 
-	private OffsetDateTime since = OffsetDateTime.MIN;
+	private OffsetDateTime dueSince = OffsetDateTime.MIN;
 
-	private boolean afterKeyless;
+	private boolean cursorIsInKeylessJobs;
 
-	private ClaimCursor after = ClaimCursor.START;
+	private ClaimCursor cursor = ClaimCursor.START;
 
 	CrowdedQueue(SchemaJdbc jdbc, String queue) {
 		this.jdbc = jdbc;
@@ -50,16 +50,16 @@ final class CrowdedQueue {
 	boolean hasJobOf(Collection<String> types) {
 		return this.jdbc.extract(FIND_HANDLED_JOB,
 				new MapSqlParameterSource("queue", this.queue).addValue("types", SqlArrays.text(types))
-					.addValue("since", this.since)
-					.addValue("after_keyless", this.afterKeyless)
-					.addValue("after_rank", this.after.rank())
-					.addValue("after_run_at", ScanOverlap.text(this.after.runAt()))
-					.addValue("after_id", this.after.jobId())
-					.addValue("max_jobs", SLICE),
-				this::advance);
+					.addValue("since", this.dueSince)
+					.addValue("after_keyless", this.cursorIsInKeylessJobs)
+					.addValue("after_rank", this.cursor.rank())
+					.addValue("after_run_at", ScanOverlap.text(this.cursor.runAt()))
+					.addValue("after_id", this.cursor.jobId())
+					.addValue("max_jobs", JOBS_PER_SCAN),
+				this::readResultAndAdvance);
 	}
 
-	private boolean advance(ResultSet row) throws SQLException {
+	private boolean readResultAndAdvance(ResultSet row) throws SQLException {
 		if (!row.next()) {
 			return false;
 		}
@@ -68,9 +68,9 @@ final class CrowdedQueue {
 			// until it is claimed.
 			return true;
 		}
-		this.since = row.getObject("at", OffsetDateTime.class).minus(OVERLAP);
-		this.afterKeyless = row.getBoolean("keyless");
-		this.after = (row.getObject("job_id") != null) ? ClaimCursor.of(row) : ClaimCursor.START;
+		this.dueSince = row.getObject("at", OffsetDateTime.class).minus(SCAN_OVERLAP);
+		this.cursorIsInKeylessJobs = row.getBoolean("keyless");
+		this.cursor = (row.getObject("job_id") != null) ? ClaimCursor.of(row) : ClaimCursor.START;
 		return false;
 	}
 

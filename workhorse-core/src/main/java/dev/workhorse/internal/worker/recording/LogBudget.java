@@ -28,7 +28,7 @@ final class LogBudget {
 	 * After this time without a log line about a topic, its next line counts as a first
 	 * line again, and may exceed the usual limit on all lines.
 	 */
-	private static final Duration MEMORY = Duration.ofHours(1);
+	private static final Duration FORGET_TOPIC_AFTER = Duration.ofHours(1);
 
 	private final int linesPerTopic;
 
@@ -43,11 +43,11 @@ final class LogBudget {
 
 	};
 
-	private final Map<String, Long> refused = new HashMap<>();
+	private final Map<String, Long> suppressedByTopic = new HashMap<>();
 
-	private long totalRefused;
+	private long totalSuppressed;
 
-	private int lines;
+	private int linesInWindow;
 
 	private long windowStart = NodeClock.nanos();
 
@@ -65,18 +65,18 @@ final class LogBudget {
 	synchronized boolean admit(String topic, String variant) {
 		long now = NodeClock.nanos();
 		Usage usage = this.usages.get(topic + variant);
-		boolean first = usage == null || now - usage.since() >= MEMORY.toNanos();
+		boolean first = usage == null || now - usage.since() >= FORGET_TOPIC_AFTER.toNanos();
 		if (usage == null || now - usage.since() >= this.period.toNanos()) {
 			usage = new Usage(now, 0);
 		}
-		if (this.lines < ((first) ? MAX_TOPICS : MAX_LINES) && usage.lines() < this.linesPerTopic) {
-			this.lines++;
+		if (this.linesInWindow < ((first) ? MAX_TOPICS : MAX_LINES) && usage.lines() < this.linesPerTopic) {
+			this.linesInWindow++;
 			this.usages.put(topic + variant, new Usage(usage.since(), usage.lines() + 1));
 			return true;
 		}
-		this.totalRefused++;
-		if (this.refused.size() < MAX_TOPICS || this.refused.containsKey(topic)) {
-			this.refused.merge(topic, 1L, Long::sum);
+		this.totalSuppressed++;
+		if (this.suppressedByTopic.size() < MAX_TOPICS || this.suppressedByTopic.containsKey(topic)) {
+			this.suppressedByTopic.merge(topic, 1L, Long::sum);
 		}
 		return false;
 	}
@@ -92,7 +92,7 @@ final class LogBudget {
 			return List.of();
 		}
 		long seconds = Math.max(1, Duration.ofNanos(now - this.windowStart).toSeconds());
-		List<Map.Entry<String, Long>> frequent = this.refused.entrySet()
+		List<Map.Entry<String, Long>> frequent = this.suppressedByTopic.entrySet()
 			.stream()
 			.sorted(Map.Entry.<String, Long>comparingByValue().reversed())
 			.limit(MAX_SUMMARIES)
@@ -100,13 +100,13 @@ final class LogBudget {
 		List<String> summaries = new ArrayList<>();
 		frequent
 			.forEach((each) -> summaries.add("%s: %d more in %d s".formatted(each.getKey(), each.getValue(), seconds)));
-		long others = this.totalRefused - frequent.stream().mapToLong(Map.Entry::getValue).sum();
+		long others = this.totalSuppressed - frequent.stream().mapToLong(Map.Entry::getValue).sum();
 		if (others > 0) {
 			summaries.add("Other job types and errors: %d more in %d s".formatted(others, seconds));
 		}
-		this.refused.clear();
-		this.totalRefused = 0;
-		this.lines = 0;
+		this.suppressedByTopic.clear();
+		this.totalSuppressed = 0;
+		this.linesInWindow = 0;
 		this.windowStart = now;
 		return summaries;
 	}

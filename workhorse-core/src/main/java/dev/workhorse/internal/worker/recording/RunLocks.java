@@ -25,14 +25,14 @@ final class RunLocks {
 	 * if the job tables are local. The privileges are checked first, because reading a
 	 * revoked view would abort the transaction.
 	 */
-	private static final String SEES_WAITERS = """
+	private static final String CAN_SEE_WAITERS_QUERY = """
 			select not exists (select from pg_catalog.pg_extension where extname = 'citus')
 			  and has_table_privilege('pg_catalog.pg_locks', 'SELECT')
 			  and has_function_privilege('pg_catalog.pg_lock_status()', 'EXECUTE')
 			  and has_function_privilege('pg_catalog.pg_blocking_pids(integer)', 'EXECUTE')
 			""";
 
-	private static final String BLOCKS_OTHERS = """
+	private static final String BLOCKS_OTHERS_QUERY = """
 			select exists (select from pg_locks where not granted and pg_backend_pid() = any (pg_blocking_pids(pid)))
 			""";
 
@@ -40,7 +40,7 @@ final class RunLocks {
 	 * How long to keep trying for the row locks. After that, the handler's transaction is
 	 * rolled back if another session may be waiting for its locks.
 	 */
-	private static final Duration PATIENCE = Duration.ofSeconds(1);
+	private static final Duration MIN_WAIT_BEFORE_ROLLBACK = Duration.ofSeconds(1);
 
 	private static final long MAX_PAUSE_MILLIS = 100;
 
@@ -56,10 +56,10 @@ final class RunLocks {
 	 * roll back because it may block another session
 	 */
 	void lock(List<Lease> leases) throws InterruptedException {
-		Deadline patience = Deadline.after(PATIENCE);
+		Deadline patience = Deadline.after(MIN_WAIT_BEFORE_ROLLBACK);
 		this.jdbc.template().execute("savepoint workhorse_runs");
 		for (long pause = 1;; pause = Math.min(2 * pause, MAX_PAUSE_MILLIS)) {
-			List<Missed> missed = tryLock(leases);
+			List<FailedLock> missed = tryLock(leases);
 			if (missed.isEmpty()) {
 				return;
 			}
@@ -67,7 +67,7 @@ final class RunLocks {
 			// below would count a session that waits for one of them as blocked by the
 			// handler.
 			this.jdbc.template().execute("rollback to savepoint workhorse_runs");
-			List<Lease> lost = missed.stream().filter(Missed::lost).map(Missed::lease).toList();
+			List<Lease> lost = missed.stream().filter(FailedLock::lost).map(FailedLock::lease).toList();
 			if (!lost.isEmpty() || (patience.hasPassed() && mayBlockOthers())) {
 				throw new AttemptsRollback(lost);
 			}
@@ -75,9 +75,9 @@ final class RunLocks {
 		}
 	}
 
-	private List<Missed> tryLock(List<Lease> leases) {
+	private List<FailedLock> tryLock(List<Lease> leases) {
 		return this.jdbc.query(TRY_LOCK_RUNS, Lease.values(leases),
-				(row, index) -> new Missed(Lease.of(row, index), row.getBoolean("lost")));
+				(row, index) -> new FailedLock(Lease.of(row, index), row.getBoolean("lost")));
 	}
 
 	/**
@@ -86,17 +86,17 @@ final class RunLocks {
 	 * session waits.
 	 */
 	private boolean mayBlockOthers() {
-		return !ask(SEES_WAITERS) || ask(BLOCKS_OTHERS);
+		return !queryBoolean(CAN_SEE_WAITERS_QUERY) || queryBoolean(BLOCKS_OTHERS_QUERY);
 	}
 
 	// Run a yes-or-no query about this session's locks. These queries are strings instead
 	// of SQL files, because with the Citus extension a statement from a file runs in
 	// another database session.
-	private boolean ask(String question) {
+	private boolean queryBoolean(String question) {
 		return Boolean.TRUE.equals(this.jdbc.template().queryForObject(question, Boolean.class));
 	}
 
-	private record Missed(Lease lease, boolean lost) {
+	private record FailedLock(Lease lease, boolean lost) {
 	}
 
 }

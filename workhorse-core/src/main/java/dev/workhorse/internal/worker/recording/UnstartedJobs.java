@@ -37,13 +37,13 @@ final class UnstartedJobs {
 		Map<Lease, Ending> endings = new HashMap<>();
 		if (!leases.isEmpty()) {
 			for (Released job : this.jdbc.query(RELEASE_UNBEGUN, Lease.values(leases), Released::read)) {
-				endings.put(job.lease(), Ending.of(applyRequests(job)));
+				endings.put(job.lease(), Ending.of(applyCancelOrPurge(job)));
 			}
 		}
 		return endings;
 	}
 
-	private Ending.Kind applyRequests(Released job) {
+	private Ending.Kind applyCancelOrPurge(Released job) {
 		if (job.cancelRequest() != null) {
 			new JobRemoval(this.jdbc, job.cancelRequest()).cancel(job.lease().jobId());
 			return Ending.Kind.CANCELLED;

@@ -25,7 +25,7 @@ public final class OldSnapshot {
 	 * entries of ended attempts that vacuum cannot remove. Full scans must read those
 	 * entries, so this keeps their load on the database constant.
 	 */
-	private static final int DEAD_ATTEMPTS_PER_SECOND = 20_000;
+	private static final int DEAD_ENTRIES_PER_SECOND_OF_INTERVAL = 20_000;
 
 	private static final Duration MAX_FULL_SCAN_INTERVAL = Duration.ofMinutes(1);
 
@@ -33,11 +33,11 @@ public final class OldSnapshot {
 
 	private volatile ClockReading clock = new ClockReading(Instant.EPOCH, NodeClock.nanos());
 
-	public void onCount(long deadAttempts) {
+	public void updateDeadAttempts(long deadAttempts) {
 		this.deadAttempts = deadAttempts;
 	}
 
-	public void onClock(Instant databaseTime) {
+	public void updateDatabaseTime(Instant databaseTime) {
 		this.clock = new ClockReading(databaseTime, NodeClock.nanos());
 	}
 
@@ -50,7 +50,7 @@ public final class OldSnapshot {
 	 * transaction keeps vacuum from removing dead index entries.
 	 */
 	public Duration fullScanInterval() {
-		Duration interval = Duration.ofSeconds(this.deadAttempts).dividedBy(DEAD_ATTEMPTS_PER_SECOND);
+		Duration interval = Duration.ofSeconds(this.deadAttempts).dividedBy(DEAD_ENTRIES_PER_SECOND_OF_INTERVAL);
 		return Collections.min(List.of(interval, MAX_FULL_SCAN_INTERVAL));
 	}
 

@@ -22,7 +22,7 @@ public final class ScanOverlap {
 	 * How often a scan reaches back by {@code LONG_OVERLAP} instead of
 	 * {@code SHORT_OVERLAP}, to find rows that were committed late.
 	 */
-	public static final Duration LONG_INTERVAL = Duration.ofSeconds(1);
+	public static final Duration LONG_OVERLAP_INTERVAL = Duration.ofSeconds(1);
 
 	private static final Duration SHORT_OVERLAP = Duration.ofMillis(250);
 
@@ -32,7 +32,7 @@ public final class ScanOverlap {
 	 * Once a caller has requested a full scan, that scan is due after the usual interval
 	 * between full scans, divided by this number.
 	 */
-	private static final int REQUESTED_FULL_SCANS = 10;
+	private static final int REQUESTED_SCAN_INTERVAL_DIVISOR = 10;
 
 	private final OldSnapshot snapshot;
 
@@ -40,13 +40,13 @@ public final class ScanOverlap {
 	 * The timestamp from which the next scan reads, unless it has a reason to begin
 	 * earlier.
 	 */
-	private Instant next = START;
+	private Instant nextScanStart = START;
 
-	private Instant nextLong = START;
+	private Instant nextLongScanStart = START;
 
-	private long longAt = NodeClock.nanos();
+	private long lastLongScanAt = NodeClock.nanos();
 
-	private long fullScanAt = NodeClock.nanos();
+	private long lastFullScanAt = NodeClock.nanos();
 
 	private boolean fullScanRequested;
 
@@ -79,23 +79,23 @@ public final class ScanOverlap {
 	public synchronized Instant begin(Duration minFullScanInterval) {
 		long nanos = NodeClock.nanos();
 		Instant now = this.snapshot.now();
-		long interval = (this.fullScanRequested) ? requestedInterval()
+		long interval = (this.fullScanRequested) ? requestedFullScanIntervalNanos()
 				: Math.max(minFullScanInterval.toNanos(), this.snapshot.fullScanInterval().toNanos());
-		if (nanos - this.fullScanAt >= interval) {
+		if (nanos - this.lastFullScanAt >= interval) {
 			moveBack(START);
-			this.fullScanAt = nanos;
+			this.lastFullScanAt = nanos;
 			this.fullScanRequested = false;
 		}
-		if (this.next.equals(START) || nanos - this.longAt >= LONG_INTERVAL.toNanos()) {
-			moveBack(this.nextLong);
-			this.nextLong = now.minus(LONG_OVERLAP);
-			this.longAt = nanos;
+		if (this.nextScanStart.equals(START) || nanos - this.lastLongScanAt >= LONG_OVERLAP_INTERVAL.toNanos()) {
+			moveBack(this.nextLongScanStart);
+			this.nextLongScanStart = now.minus(LONG_OVERLAP);
+			this.lastLongScanAt = nanos;
 		}
 		// Never begin later than shortly before now, in case the database's clock was set
 		// back.
 		moveBack(now.minus(SHORT_OVERLAP));
-		Instant since = this.next;
-		this.next = now.minus(SHORT_OVERLAP);
+		Instant since = this.nextScanStart;
+		this.nextScanStart = now.minus(SHORT_OVERLAP);
 		return since;
 	}
 
@@ -104,8 +104,8 @@ public final class ScanOverlap {
 	 * is known to have this timestamp.
 	 */
 	public synchronized void moveBack(Instant time) {
-		if (time.isBefore(this.next)) {
-			this.next = time;
+		if (time.isBefore(this.nextScanStart)) {
+			this.nextScanStart = time;
 		}
 	}
 
@@ -133,13 +133,13 @@ public final class ScanOverlap {
 	 */
 	public synchronized Duration shortenWait(Duration wait) {
 		Duration untilFullScan = Duration
-			.ofNanos(Math.max(0, this.fullScanAt + requestedInterval() - NodeClock.nanos()));
+			.ofNanos(Math.max(0, this.lastFullScanAt + requestedFullScanIntervalNanos() - NodeClock.nanos()));
 		return (this.fullScanRequested && this.snapshot.exists() && untilFullScan.compareTo(wait) < 0) ? untilFullScan
 				: wait;
 	}
 
-	private long requestedInterval() {
-		return this.snapshot.fullScanInterval().toNanos() / REQUESTED_FULL_SCANS;
+	private long requestedFullScanIntervalNanos() {
+		return this.snapshot.fullScanInterval().toNanos() / REQUESTED_SCAN_INTERVAL_DIVISOR;
 	}
 
 	/**

@@ -159,7 +159,7 @@ class KeyRoundsIntegrationTests extends AbstractPartsTests {
 
 	private LimitedClaims limitedBy(QueueSettings settings) {
 		OldSnapshot none = new OldSnapshot();
-		none.onClock(NOW);
+		none.updateDatabaseTime(NOW);
 		return new LimitedClaims(this.claims, settings, new Shortcuts(List.of("work"), none));
 	}
 

@@ -54,7 +54,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 	void stopTheClock() {
 		NodeClock.freeze();
 		this.snapshot = new OldSnapshot();
-		this.snapshot.onClock(NOW);
+		this.snapshot.updateDatabaseTime(NOW);
 	}
 
 	@AfterEach
@@ -102,7 +102,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 	@Test
 	void openKeysAreServedRoundRobinUntilTheirBacklogIsDone() {
 		Stream.of("a", "a", "a", "b", "b", "c").forEach((key) -> job("concurrency_key = ?, " + OLD, key));
-		this.snapshot.onCount(100_000_000);
+		this.snapshot.updateDeadAttempts(100_000_000);
 		limit(QueueSettings.DEFAULTS.withKeyLimits(new Limits(9, null)));
 		List<String> keys = new ArrayList<>();
 		for (int i = 0; i < 6; i++) {
@@ -241,7 +241,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 
 	@Test
 	void jobsWithoutAKeyAreAllClaimedAmongThoseWithOne() {
-		this.snapshot.onCount(100_000_000);
+		this.snapshot.updateDeadAttempts(100_000_000);
 		limit(ONE_PER_KEY);
 		jobs(20, OLD);
 		jobs(20, "concurrency_key = job_id, " + OLD);
@@ -348,7 +348,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 	}
 
 	private void underAnOldSnapshot(QueueSettings settings) {
-		this.snapshot.onCount(100_000_000);
+		this.snapshot.updateDeadAttempts(100_000_000);
 		limit(settings);
 		assertThat(claimed(5)).isEmpty();
 		assertThat(claimed(5)).isEmpty();

@@ -93,7 +93,7 @@ class DispatchedJobsIntegrationTests extends AbstractDispatcherTests {
 		Attempt attempt = dispatch(attempt(), true);
 		assertThat(this.dispatched.untilStale()).isPresent();
 		NodeClock.advance(TOO_LONG);
-		this.dispatched.releaseStale();
+		this.dispatched.releaseStalePrefetchedJobs();
 		assertThat(attempt.stage().hasEnded()).isTrue();
 		assertThat(this.dispatched.inFlight()).isZero();
 		assertThat(isDue(this.dispatcher)).isTrue();
@@ -105,7 +105,7 @@ class DispatchedJobsIntegrationTests extends AbstractDispatcherTests {
 		dispatch(attempt(), false);
 		assertThat(this.dispatched.untilStale()).isEmpty();
 		NodeClock.advance(TOO_LONG);
-		this.dispatched.releaseStale();
+		this.dispatched.releaseStalePrefetchedJobs();
 		assertThat(this.dispatched.inFlight()).isOne();
 	}
 
@@ -157,7 +157,7 @@ class DispatchedJobsIntegrationTests extends AbstractDispatcherTests {
 		batch.tryAdd(attempt());
 		this.dispatched.addBatches(List.of(batch), NodeClock.nanos());
 		NodeClock.advance(TOO_LONG);
-		this.dispatched.releaseStale();
+		this.dispatched.releaseStalePrefetchedJobs();
 		assertThat(batch.attempts()).hasSize(2).allMatch((attempt) -> attempt.stage().hasEnded());
 	}
 

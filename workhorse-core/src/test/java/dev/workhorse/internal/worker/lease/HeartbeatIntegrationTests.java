@@ -150,7 +150,7 @@ class HeartbeatIntegrationTests extends AbstractPartsTests {
 	@Test
 	void manualNodeLeavesLingeringHandlersToTheWorkers() {
 		lingering("queue = 'other', worker = ?", newId());
-		this.heartbeat.assumeBeat();
+		this.heartbeat.assumeHeartbeatSucceeded();
 		assertThat(this.recoverer.recover(true)).isEmpty();
 	}
 

@@ -128,7 +128,7 @@ class BreakerTests {
 	void probeIsTriedOnceForEachPoll() {
 		this.breaker.update(true, true);
 		assertThat(this.breaker.isProbeDue()).isTrue();
-		this.breaker.onProbeTaken();
+		this.breaker.clearProbeDue();
 		assertThat(this.breaker.isProbeDue()).isFalse();
 	}
 
@@ -141,7 +141,7 @@ class BreakerTests {
 			slots.add(recovering.slots(10));
 			recovering.onSuccess(MAIL);
 			slots.add(recovering.slots(10));
-			NodeClock.advance(Breaker.STEP.multipliedBy(2));
+			NodeClock.advance(Breaker.RAMP_UP_INTERVAL.multipliedBy(2));
 			slots.add(recovering.slots(10));
 			recovering.update(true, false);
 			slots.add(recovering.slots(10));
@@ -154,7 +154,7 @@ class BreakerTests {
 	@Test
 	void higherConcurrencyAppliesAtOnceAfterTheRecovery() {
 		openAndClose(this.breaker);
-		NodeClock.advance(Breaker.STEP.multipliedBy(5));
+		NodeClock.advance(Breaker.RAMP_UP_INTERVAL.multipliedBy(5));
 		assertThat(this.breaker.slots(3)).isEqualTo(3);
 		assertThat(this.breaker.slots(1_000)).isEqualTo(1_000);
 	}

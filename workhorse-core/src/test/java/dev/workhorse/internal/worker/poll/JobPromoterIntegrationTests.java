@@ -61,7 +61,7 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 		assertThat(promoteUnderAnOldSnapshot(false).progress().polled()).isTrue();
 		assertThat(this.snapshot.exists()).as("after the count").isFalse();
 		assertThat(promoteUnderAnOldSnapshot(false).progress().polled()).isFalse();
-		this.snapshot.onCount(0);
+		this.snapshot.updateDeadAttempts(0);
 		assertThat(this.promotions.promote(false).progress().polled()).isFalse();
 	}
 
@@ -71,7 +71,7 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 		assertThat(this.promotions.promote(false).queues()).isEmpty();
 		assertThat(this.promotions.promote(true).queues()).containsExactly("q");
 		assertThat(promoteUnderAnOldSnapshot(true).queues()).isEmpty();
-		this.snapshot.onCount(0);
+		this.snapshot.updateDeadAttempts(0);
 		step(this.dispatcher);
 		assertThat(this.promotions.promote(true).queues()).isEmpty();
 	}
@@ -86,7 +86,7 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 
 	@Test
 	void nextScanBeginsWhereWorkWasLeft() {
-		this.snapshot.onClock(NOW);
+		this.snapshot.updateDatabaseTime(NOW);
 		execute("insert into workhorse.follow_up (job_id, kind, noted_at) values (?, 'cancel-children', ?)", job(),
 				at(-900));
 		this.promotions.promote(true);
@@ -96,8 +96,8 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "promoted", "recovered", "resumed" })
 	void claimsGoBackForJobsThatAppearBehindTheirCursor(String cause) {
-		this.snapshot.onClock(NOW);
-		this.snapshot.onCount(100_000_000);
+		this.snapshot.updateDatabaseTime(NOW);
+		this.snapshot.updateDeadAttempts(100_000_000);
 		step(this.dispatcher);
 		switch (cause) {
 			case "promoted" -> job("state = 'scheduled', run_at = ?", at(-900));
@@ -108,7 +108,7 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 			}
 		}
 		this.promoter.runOnce();
-		this.snapshot.onCount(100_000_000);
+		this.snapshot.updateDeadAttempts(100_000_000);
 		step(this.dispatcher);
 		assertThat(this.dispatcher.inFlight()).isOne();
 	}
@@ -159,10 +159,10 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 	@Test
 	void crowdedQueueFindsAnOldJobSliceBySliceAndAgainUntilItIsClaimed() {
 		jobs(2_000, "type = 'unknown', run_at = '%s'".formatted(at(-999)));
-		assertThat(this.promotions.hasHandledJob("q")).isFalse();
-		assertThat(this.promotions.hasHandledJob("q")).isFalse();
+		assertThat(this.promotions.hasJobThisNodeHandles("q")).isFalse();
+		assertThat(this.promotions.hasJobThisNodeHandles("q")).isFalse();
 		job("run_at = ?", at(-900));
-		assertThat(Stream.generate(() -> this.promotions.hasHandledJob("q")).limit(3)).containsExactly(false, true,
+		assertThat(Stream.generate(() -> this.promotions.hasJobThisNodeHandles("q")).limit(3)).containsExactly(false, true,
 				true);
 	}
 
@@ -262,7 +262,7 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 	}
 
 	private Promotion promoteUnderAnOldSnapshot(boolean pollIsDue) {
-		this.snapshot.onCount(100_000_000);
+		this.snapshot.updateDeadAttempts(100_000_000);
 		return this.promotions.promote(pollIsDue);
 	}
 

@@ -45,7 +45,7 @@ class ScanOverlapTests {
 	@CsvSource({ "0, false, PT0S", "2000, true, PT0.1S", "100000000, true, PT1M" })
 	void fullScansGetRarerWithDeadAttemptsUpToAMinute(long deadAttempts, boolean exists, Duration interval) {
 		OldSnapshot counted = new OldSnapshot();
-		counted.onCount(deadAttempts);
+		counted.updateDeadAttempts(deadAttempts);
 		assertThat(counted).extracting(OldSnapshot::exists, OldSnapshot::fullScanInterval)
 			.containsExactly(exists, interval);
 	}
@@ -84,7 +84,7 @@ class ScanOverlapTests {
 
 	@Test
 	void scanFollowsAClockThatWasSetBack() {
-		assertBegins(SHORTLY.minusHours(1), (overlap) -> this.snapshot.onClock(NOW.minusSeconds(3600)));
+		assertBegins(SHORTLY.minusHours(1), (overlap) -> this.snapshot.updateDatabaseTime(NOW.minusSeconds(3600)));
 	}
 
 	@Test
@@ -122,8 +122,8 @@ class ScanOverlapTests {
 
 	private ScanOverlap swept() {
 		this.snapshot = new OldSnapshot();
-		this.snapshot.onCount(100_000_000);
-		this.snapshot.onClock(NOW);
+		this.snapshot.updateDeadAttempts(100_000_000);
+		this.snapshot.updateDatabaseTime(NOW);
 		ScanOverlap overlap = new ScanOverlap(this.snapshot);
 		assertThat(overlap.begin(Duration.ZERO)).isEqualTo(ScanOverlap.START);
 		return overlap;

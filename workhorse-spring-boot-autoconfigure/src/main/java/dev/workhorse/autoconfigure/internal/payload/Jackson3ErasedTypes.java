@@ -33,7 +33,7 @@ final class Jackson3ErasedTypes extends ValueSerializerModifier {
 			ValueSerializer<?> serializer) {
 		JsonTypeInfo.Value typeInfo = config.getAnnotationIntrospector()
 			.findPolymorphicTypeInfo(config, bean.getClassInfo());
-		if (ErasedTypes.isErasable(typeInfo) && serializer instanceof BeanSerializerBase plain) {
+		if (ErasedTypes.canLoseTypeId(typeInfo) && serializer instanceof BeanSerializerBase plain) {
 			return new TypedSerializer(plain, bean.getType(), null);
 		}
 		return serializer;
@@ -94,8 +94,8 @@ final class Jackson3ErasedTypes extends ValueSerializerModifier {
 
 		@Override
 		public void serialize(Object value, JsonGenerator generator, SerializationContext context) {
-			if (this.typeId == null || context.getAttribute(ErasedTypes.OMIT) != null
-					|| !Jackson3ErasedTypes.this.erased.admitsId(this.type.getRawClass(),
+			if (this.typeId == null || context.getAttribute(ErasedTypes.OMIT_TYPE_IDS) != null
+					|| !Jackson3ErasedTypes.this.erased.canWriteTypeIdOrWarn(this.type.getRawClass(),
 							this.typeId.getTypeInclusion())) {
 				this.plain.serialize(value, generator, context);
 			}

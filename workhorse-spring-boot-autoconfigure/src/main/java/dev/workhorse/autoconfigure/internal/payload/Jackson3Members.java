@@ -63,7 +63,7 @@ final class Jackson3Members {
 	private static boolean isOpen(BeanDescription description) {
 		return description.findAnySetterAccessor() != null || description.findProperties().stream().anyMatch((each) -> {
 			AnnotatedMember member = each.getPrimaryMember();
-			return member != null && JacksonMembers.OPENING.stream().anyMatch(member::hasAnnotation);
+			return member != null && JacksonMembers.ANNOTATIONS_ALLOWING_UNLISTED_MEMBERS.stream().anyMatch(member::hasAnnotation);
 		});
 	}
 

@@ -43,7 +43,7 @@ final class Jackson3TypedDates extends SimpleModule {
 		@Override
 		public ValueDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription.Supplier bean,
 				ValueDeserializer<?> deserializer) {
-			return (TypedDates.isChecked(bean.getBeanClass())
+			return (TypedDates.isDateOrTimeType(bean.getBeanClass())
 					&& deserializer.getClass().getName().startsWith("tools.jackson."))
 							? new ExactDateDeserializer(deserializer, JsonFormat.Value.empty()) : deserializer;
 		}
@@ -95,7 +95,7 @@ final class Jackson3TypedDates extends SimpleModule {
 			String text = (parser.hasToken(JsonToken.VALUE_STRING) || parser.hasToken(JsonToken.VALUE_NUMBER_INT))
 					? parser.getString() : "";
 			Object value = super.deserialize(parser, context);
-			if (value == null || this.format.isLenient() || !TypedDates.isChecked(handledType())
+			if (value == null || this.format.isLenient() || !TypedDates.isDateOrTimeType(handledType())
 					|| TypedDates.isExact(text, value, () -> dateFormat(context), (other) -> read(other, context))) {
 				return value;
 			}
