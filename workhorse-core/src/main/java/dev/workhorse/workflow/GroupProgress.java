@@ -25,7 +25,7 @@ public interface GroupProgress {
 	int succeeded();
 
 	/**
-	 * Count the dead letters.
+	 * Count the members or prerequisites that have failed permanently (dead letters).
 	 * @return the number of jobs
 	 */
 	int failed();
@@ -37,7 +37,7 @@ public interface GroupProgress {
 	int cancelled();
 
 	/**
-	 * Count the jobs that were purged.
+	 * Count the members or prerequisites that are no longer stored, because they were purged (deleted from their queue).
 	 * @return the number of jobs
 	 */
 	int removed();

@@ -8,18 +8,17 @@ import dev.workhorse.operations.JobState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when an awaited job failed, was cancelled or does not exist, or its result was
- * erased.
+ * Thrown when an awaited job failed, was cancelled or does not exist, or its result was erased (deleted together with the job's other data, on request).
  */
 public class JobNotSucceededException extends WorkhorseException {
 
-	/** The job. */
+	/** The id of the awaited job that did not succeed. */
 	private final UUID jobId;
 
 	/** The final state of the job, or {@code null} if the job does not exist. */
 	private final @Nullable JobState state;
 
-	/** The type of the job's last error. */
+	/** The type of the job's last error, usually an exception class name, or {@code null} if there was no error. */
 	private final @Nullable String errorType;
 
 	/** The message of the job's last error, or the reason for its cancellation. */
@@ -50,8 +49,7 @@ public class JobNotSucceededException extends WorkhorseException {
 		}
 		String cause = ((type != null) ? ": " + type : "") + ((message != null) ? ": " + message : "");
 		if ("prerequisite-failed".equals(type)) {
-			// Add no advice to retry: the error message already says what to do, and
-			// retrying only this job would fail again.
+			// The job failed because a job that it depends on did. Do not append "retry it" as below: the error message already says what to do, and retrying only this job would fail again.
 			return "failed" + cause;
 		}
 		return (state == JobState.FAILED) ? "failed" + cause + "; retry it, then wait again"
@@ -59,7 +57,7 @@ public class JobNotSucceededException extends WorkhorseException {
 	}
 
 	/**
-	 * Return the awaited job, or the last one that superseded it.
+	 * Return the id of the awaited job. If that job was superseded (replaced by a newer request with the same key), return the id of its latest replacement.
 	 * @return its id
 	 */
 	public UUID jobId() {
@@ -84,7 +82,7 @@ public class JobNotSucceededException extends WorkhorseException {
 
 	/**
 	 * Return the message of the job's last error, or why it was cancelled.
-	 * @return the text, if any
+	 * @return the text, or {@code null} if none was recorded
 	 */
 	public @Nullable String errorMessage() {
 		return this.errorMessage;

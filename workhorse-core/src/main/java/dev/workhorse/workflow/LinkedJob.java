@@ -11,14 +11,13 @@ import org.jspecify.annotations.Nullable;
 public interface LinkedJob {
 
 	/**
-	 * The id of the linked job. If a prerequisite was superseded or redriven, this is the
-	 * id of the job that replaced it.
+	 * The id of the linked job. If a prerequisite was superseded (replaced by a newer request with the same key) or redriven (run again as a new job after it failed), this is the id of the new job.
 	 * @return the id
 	 */
 	UUID jobId();
 
 	/**
-	 * How the two jobs are linked.
+	 * How this job is linked to the job whose prerequisites or dependents were listed.
 	 * @return the kind of link
 	 */
 	LinkKind kind();
@@ -46,8 +45,7 @@ public interface LinkedJob {
 	 * @param <T> the type of the result
 	 * @param type the class of the result
 	 * @return the result, {@code null} if the handler returned none
-	 * @throws IllegalStateException if the job has not succeeded, is no longer stored, or
-	 * its result was erased
+	 * @throws IllegalStateException if the job has not succeeded, is no longer stored, or its result was erased (deleted on request)
 	 */
 	<T> @Nullable T result(Class<T> type);
 

@@ -6,22 +6,19 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The jobs that are connected as parents, children, prerequisites or members. Similar
- * jobs and long chains are collapsed into single nodes, so the graph has at most 30
- * stages of 8 nodes. Do not implement this interface or those inside it: later versions
+ * The graph of a workflow: the jobs that are connected as parents, children, prerequisites or members of a group. Similar jobs and long chains of jobs are collapsed into single nodes, so the graph has at most 30 stages (levels of depth) of 8 nodes each. Do not implement this interface or those inside it: later versions
  * may add methods.
  */
 public interface WorkflowGraph {
 
 	/**
-	 * Return the nodes, ordered by stage.
+	 * Return the nodes, ordered by stage (their depth in the graph).
 	 * @return the nodes
 	 */
 	List<Node> nodes();
 
 	/**
-	 * Return whether the workflow is too large to read, so that the jobs farthest from
-	 * the given one are missing.
+	 * Return whether the workflow is too large to read, so that the graph omits the jobs that are farthest from the job whose id you passed to {@link Workflows#graph}.
 	 * @return whether jobs are missing
 	 */
 	boolean isCapped();
@@ -58,20 +55,20 @@ public interface WorkflowGraph {
 		@Nullable String type();
 
 		/**
-		 * Return the callback of a group that all jobs in this node are members of.
-		 * @return the callback, or {@code null}
+		 * Return the id of the group that all jobs in this node are members of. It is the id of the group's callback, the job that runs after all members have ended.
+		 * @return the id, or {@code null} if the jobs have no group in common
 		 */
 		@Nullable UUID groupId();
 
 		/**
 		 * Return the parent of all jobs in this node.
-		 * @return the parent, or {@code null}
+		 * @return the id of the parent job, or {@code null} if the jobs have no parent in common
 		 */
 		@Nullable UUID parentId();
 
 		/**
-		 * Return how many steps of a chain were collapsed into the node.
-		 * @return the steps, 1 unless it is a chain
+		 * Return the length of the chain (jobs that each wait for the previous one) that was collapsed into this node.
+		 * @return the length of the chain, or 1 if the node is not a collapsed chain
 		 */
 		int steps();
 
@@ -96,7 +93,7 @@ public interface WorkflowGraph {
 		int from();
 
 		/**
-		 * Return {@code child}, or the label of a {@link LinkKind}.
+		 * Return how the two nodes are related: {@code child} if the edge leads from a parent to its child, or else the label of the {@link LinkKind} by which the target depends on the source.
 		 * @return the kind of edge
 		 */
 		String kind();
@@ -109,21 +106,20 @@ public interface WorkflowGraph {
 	interface Part {
 
 		/**
-		 * Return the label of a job state, {@code retrying} for jobs that wait for their
-		 * next attempt, or {@code removed}.
+		 * Return the state that these jobs share: the label of a job state, {@code retrying} for jobs that wait for their next attempt, or {@code removed} for jobs that are no longer stored.
 		 * @return the state
 		 */
 		String state();
 
 		/**
-		 * Return how many jobs are in that state.
+		 * Return how many of the node's jobs are in the {@link #state()} of this part.
 		 * @return the number of jobs
 		 */
 		long jobs();
 
 		/**
-		 * Return the first of the jobs.
-		 * @return the first job, or {@code null} if it was removed
+		 * Return the first of the node's jobs that are in this state, as an example of them.
+		 * @return the first job, or {@code null} if it is no longer stored
 		 */
 		@Nullable WorkflowJob first();
 

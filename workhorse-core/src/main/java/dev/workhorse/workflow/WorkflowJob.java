@@ -39,27 +39,27 @@ public interface WorkflowJob {
 	JobState state();
 
 	/**
-	 * Return when the job was accepted.
-	 * @return the time of acceptance
+	 * Return when the job was enqueued.
+	 * @return the time at which it was created
 	 */
 	Instant createdAt();
 
 	/**
-	 * Return the reasons why the job is blocked from running, as in its diagnosis.
+	 * Return the reasons why the job is blocked from running, such as a paused queue or an unfinished prerequisite.
 	 * @return the reasons
 	 */
 	List<JobHold> holds();
 
 	/**
 	 * Return the class of the exception, if the job has failed or is retrying.
-	 * @return the class name, or {@code null}
+	 * @return the class name, or {@code null} if the job has no such error
 	 */
 	@Nullable String errorType();
 
 	/**
 	 * Return the first 500 characters of the error message, or of the reason why the job
 	 * was cancelled.
-	 * @return the message, or {@code null}
+	 * @return the message, or {@code null} if there is neither
 	 */
 	@Nullable String errorMessage();
 

@@ -50,8 +50,7 @@ final class WorkhorseSchemaInitializer implements InitializingBean {
 	@Override
 	public void afterPropertiesSet() {
 		if (this.workhorse.hasStores()) {
-			// Each job store prepares its schema when it starts or is first used, because
-			// the list of stores may itself come from a database table.
+			// With several job stores, prepare no schema here, because the list of stores may itself come from a database table. Each store prepares its schema when it starts or is first used.
 			return;
 		}
 		try {

@@ -26,8 +26,8 @@ final class CrashRun extends CrashHook {
 	private @Nullable CrashedAttempt crashedAttempt;
 
 	/**
-	 * Create a run.
-	 * @param crashesAfter given the points so far, whether to crash at the last one
+	 * Create one execution of a crash test.
+	 * @param crashesAfter receives the crash points passed so far, and returns whether to kill the handler at the latest of them
 	 */
 	CrashRun(Class<?> testClass, Predicate<List<Point>> crashesAfter) {
 		this.sites = new CallSites(testClass);

@@ -21,7 +21,7 @@ final class EmitForwarder {
 	private static final String BODY_START = "begin return ";
 
 	/**
-	 * Creates the stub under an advisory lock, because other test processes may share the
+	 * Creates the stub of the SQL function {@code emit} under an advisory lock, because other test processes may share the
 	 * database.
 	 */
 	private static final String CREATE = """
@@ -67,7 +67,7 @@ final class EmitForwarder {
 	}
 
 	/**
-	 * Make the stub forward to this test context's schema from now on.
+	 * Create or replace the stub of the SQL function {@code emit}, so that events that are emitted through it go to this test context's schema from now on.
 	 */
 	void forward() {
 		String found = this.jdbc.queryForObject(sql(FIND_BODY), String.class);
@@ -90,7 +90,7 @@ final class EmitForwarder {
 	}
 
 	/**
-	 * Drop the stub, unless another test context or a real job store has replaced it.
+	 * Drop the stub of the SQL function {@code emit}, unless another test context or a real job store has replaced it.
 	 */
 	void stop() {
 		this.jdbc.execute(sql(DROP));

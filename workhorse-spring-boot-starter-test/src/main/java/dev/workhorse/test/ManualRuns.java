@@ -52,8 +52,7 @@ final class ManualRuns {
 	}
 
 	/**
-	 * Run work on the thread and with the connections that imitate a worker. The other
-	 * methods of this class must be called inside this work.
+	 * Run a callback under the conditions that a handler has on a real worker, such as no active transaction. Call the other methods of this class only from inside the callback.
 	 */
 	int asWorker(IntSupplier work) {
 		if (this.stores.hasWorkers()) {
@@ -93,8 +92,7 @@ final class ManualRuns {
 		}
 	}
 
-	// Only warns, even in a strict test, because a real worker leaves such signals unread
-	// too.
+	// Warns about signals that were sent to a job, but that it never read before it succeeded. This does not fail even a strict test, because a real worker leaves such signals unread too.
 	private void warnOfUnreadSignals(JobRun run) {
 		UnreadSignals.describe(this.workhorse, run.jobId())
 			.ifPresent(

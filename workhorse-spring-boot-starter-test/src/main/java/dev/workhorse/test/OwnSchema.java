@@ -22,7 +22,7 @@ record OwnSchema() implements ContextCustomizer {
 	/** The property with the name of the test schema. It is set only in test contexts. */
 	static final String NAME = "workhorse.test.schema";
 
-	/** The property with the schema in which the application's SQL calls {@code emit}. */
+	/** The property that names the schema whose SQL function {@code emit} the application calls to publish events. Those calls are redirected to the test's schema. */
 	static final String EMIT = "workhorse.test.emit-schema";
 
 	/** The property that enables worker threads in a test. */

@@ -40,14 +40,12 @@ record Point(String jobType, String handler, Kind kind, String event, String lin
 	enum Kind {
 
 		/**
-		 * A commit, a SQL statement of the application, or the end of the handler. Every
-		 * run passes these points.
+		 * A crash point that every run of the test passes: a commit, a SQL statement of the application, or the end of the handler.
 		 */
 		FIXED,
 
 		/**
-		 * The end of a step's work, or a point that a fake has added with
-		 * {@link CrashPoint}. The application chooses the name.
+		 * A crash point whose name the application chooses: the end of a named step of the handler, or a point that a test double has added with {@link CrashPoint}.
 		 */
 		NAMED,
 

@@ -34,7 +34,7 @@ final class Savepoints {
 
 	private final Consumer<String> differences;
 
-	/** The imitated transactions that currently have a savepoint, the innermost first. */
+	/** The jobs' transactions that are currently open as savepoints inside the test's transaction, the innermost first. */
 	private final Deque<Transaction> open = new ArrayDeque<>();
 
 	private final int writersOfTest;
@@ -46,8 +46,7 @@ final class Savepoints {
 	Savepoints(Connection connection, Consumer<String> differences) throws SQLException {
 		this.connection = connection;
 		this.differences = differences;
-		// Assign a transaction id to the test's transaction now, so that its lock is part
-		// of the baseline count and is not mistaken for a job's write.
+		// This class detects a job's writes by counting the session's transaction id locks. Assign an id to the test's own transaction before the first count, so that its lock is not later mistaken for a job's write.
 		execute("select pg_current_xact_id()");
 		this.writersOfTest = count(COUNT_WRITERS);
 		this.checksConstraints = count("select count(*) from pg_trigger where tgdeferrable") > 0
@@ -81,8 +80,7 @@ final class Savepoints {
 			execute("set constraints all immediate");
 		}
 		finally {
-			// Roll back to restore the declared mode of the constraints, which no SQL
-			// statement can do.
+			// Undo "set constraints all immediate" by rolling back to the savepoint. No other statement resets each constraint to the mode (deferred or immediate) that it was declared with.
 			this.connection.rollback(deferred);
 			this.connection.releaseSavepoint(deferred);
 		}
@@ -102,7 +100,7 @@ final class Savepoints {
 	}
 
 	/**
-	 * An imitated transaction of a job, backed by a savepoint.
+	 * What a job sees as its own transaction. It is really a savepoint inside the test's transaction.
 	 */
 	final class Transaction {
 
@@ -160,8 +158,7 @@ final class Savepoints {
 
 		private void releaseUnlessWritten() throws SQLException {
 			if (this.savepoints.size() > 1) {
-				// Keep our savepoint: releasing it would also release the application's
-				// own savepoints, to which it may still roll back.
+				// Keep the savepoint that began this imitated transaction. Releasing it would also release the savepoints that the application has set since, and the application may still roll back to those.
 				return;
 			}
 			try {
@@ -236,8 +233,7 @@ final class Savepoints {
 
 		private void release() throws SQLException {
 			connection().releaseSavepoint(this.start);
-			// PostgreSQL has also released all later savepoints, so forget the inner
-			// transactions as well.
+			// Releasing a savepoint also releases all later ones, so mark the imitated transactions that are nested in this one as released too.
 			while (this.start != null) {
 				Transaction released = Savepoints.this.open.pop();
 				released.start = null;

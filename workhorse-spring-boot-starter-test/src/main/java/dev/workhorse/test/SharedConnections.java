@@ -23,8 +23,7 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Proxies the application's {@code DataSource}s. While a test runs jobs, the proxies
- * return views of the connection that belongs to the test's transaction. In a crash test,
+ * Proxies the application's {@code DataSource}s. While a test runs jobs, the proxies return wrappers around the connection of the test's transaction, so that the jobs run inside that transaction. In a crash test,
  * they also wrap the connections of handlers to detect crash points.
  */
 final class SharedConnections implements BeanPostProcessor {
@@ -60,8 +59,7 @@ final class SharedConnections implements BeanPostProcessor {
 
 	private static @Nullable Object callShared(MethodInvocation invocation, Savepoints shared) throws Throwable {
 		String method = invocation.getMethod().getName();
-		// Pose as a SingleConnectionDataSource, so that Workhorse does not store an
-		// effect through a second session, which could not see the uncommitted job.
+		// Pose as a SingleConnectionDataSource. Otherwise, Workhorse would record an effect (a step that acts on an external system) on a second database connection, which could not see the test's uncommitted job.
 		if (method.equals("isWrapperFor") && SingleConnectionDataSource.class.equals(invocation.getArguments()[0])) {
 			return true;
 		}

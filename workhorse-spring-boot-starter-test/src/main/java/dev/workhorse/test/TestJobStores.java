@@ -76,8 +76,7 @@ final class TestJobStores implements ApplicationListener<ContextRefreshedEvent>,
 		}
 	}
 
-	// Forward emit calls now, because application runners may emit events from SQL before
-	// the first test begins.
+	// Redirect calls of the SQL function emit() to the test schema now, because an ApplicationRunner may call it to publish events before the first test begins.
 	@Override
 	public void onApplicationEvent(ContextRefreshedEvent event) {
 		if (this.single != null) {

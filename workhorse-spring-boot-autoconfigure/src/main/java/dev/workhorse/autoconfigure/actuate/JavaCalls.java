@@ -73,8 +73,7 @@ final class JavaCalls {
 	}
 
 	/**
-	 * Remove the members that {@link Extended} added to a response or to the items of a
-	 * page, because Java callers cast them to the public descriptor records.
+	 * Replace each {@link Extended} wrapper, which adds JSON fields for HTTP clients, with the plain record inside it. This applies to the response and to the items of a page, because Java callers cast them to the public descriptor records.
 	 */
 	static @Nullable OperationResponseBody released(@Nullable OperationResponseBody body) {
 		Object descriptor = (body != null) ? descriptor(body) : null;

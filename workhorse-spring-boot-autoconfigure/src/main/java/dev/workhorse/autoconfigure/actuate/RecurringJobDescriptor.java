@@ -20,11 +20,11 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param zone the time zone of the cron expression
  * @param overlap whether a run may begin before the previous one has ended
  * @param catchUp whether missed runs are made up for
- * @param declared whether a handler declares it
+ * @param declared whether it is declared in code, on a handler, rather than created at run time
  * @param nextTimes the next planned times
  * @param lastJob its last job, absent if there was none
  * @param skipped how many runs were skipped because the previous one was in progress
- * @param skippedAt when the last one of these was planned
+ * @param skippedAt the planned time of the last skipped run
  * @param unsuccessfulSince the first planned time since the last success, absent if the
  * last run succeeded
  * @param pause who paused it, when and why; absent if it is not paused

@@ -9,7 +9,7 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueueCount;
 
 /**
- * Finds the job states whose counts have hit a limit that all queues share. In these
+ * Finds the job states in which counting stopped early, because it reached a maximum that applies to all queues together. In these
  * states, any queue may have more jobs than were counted.
  */
 public final class CappedStates {
@@ -20,7 +20,7 @@ public final class CappedStates {
 	}
 
 	/**
-	 * Find the states.
+	 * Find the job states in which counting stopped at its maximum.
 	 * @param counts the counts of all queues
 	 * @return the states whose counts may be too low
 	 */

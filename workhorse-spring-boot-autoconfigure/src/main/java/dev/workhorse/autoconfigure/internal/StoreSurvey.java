@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs the same query in every declared job store, in parallel. Each database gets a few
  * threads of its own, so a database that hangs does not delay the others, and no
- * connection pool is exhausted. A store is not queried again until it has answered.
+ * connection pool is exhausted. A store is not queried again until its previous query has finished.
  *
  * @param <T> the type of the answers
  */
@@ -40,7 +40,7 @@ public final class StoreSurvey<T> {
 	private static final int THREADS_PER_DATABASE = 3;
 
 	/**
-	 * How long a store's previous answer is returned while its current query is overdue.
+	 * While a job store's current query takes too long, the result of its previous query is returned instead, but only for this long.
 	 */
 	private static final Duration MAX_OVERDUE = Duration.ofMinutes(1);
 
@@ -55,9 +55,9 @@ public final class StoreSurvey<T> {
 	private final Map<DataSource, Executor> threads = new HashMap<>();
 
 	/**
-	 * Create a survey.
+	 * Create an instance that runs one query in all job stores.
 	 * @param workhorse gives access to the job stores
-	 * @param timing how long to wait for answers, and to reuse them
+	 * @param timing how long to wait for the results, and to reuse them
 	 * @param question the query, which is called once per store with that store as the
 	 * current one
 	 */
@@ -68,8 +68,8 @@ public final class StoreSurvey<T> {
 	}
 
 	/**
-	 * Return the answers by store, without the stores that fail or have not answered yet.
-	 * @return the answers
+	 * Run the query in each job store whose last result cannot be reused, and return the results. Stores that fail or have no result yet are left out.
+	 * @return the results by store name
 	 */
 	public Map<String, Answer<T>> answers() {
 		Map<String, Answer<T>> answers = new TreeMap<>();
@@ -119,23 +119,22 @@ public final class StoreSurvey<T> {
 	}
 
 	/**
-	 * How long a survey waits for the answers of the stores, and how long it reuses them.
+	 * How long to wait for the query in each job store, and how long to reuse its result.
 	 *
-	 * @param maxWait how long to wait for a store after asking it
-	 * @param maxAgeWhileIdle how long to reuse the answer of a store that has had no work
-	 * @param staleness how old the data of a new answer may be
+	 * @param maxWait how long to wait for a store's query after starting it
+	 * @param maxAgeWhileIdle how long to reuse the result for a store that has had no work
+	 * @param staleness how old the data may already be when a query returns it; a result is reused only if the store has been idle since that long before the query
 	 */
 	public record Timing(Duration maxWait, Duration maxAgeWhileIdle, Duration staleness) {
 	}
 
 	/**
-	 * The answer of one store.
+	 * The result of running the query in one job store.
 	 *
 	 * @param <T> the type of the value
-	 * @param value what the store answered
-	 * @param at when it answered
-	 * @param superseded whether this is the store's previous answer, returned because its
-	 * latest query has not answered in time
+	 * @param value what the query returned
+	 * @param at when the query finished
+	 * @param superseded whether this is the result of an earlier query, returned because the store's latest query has not finished in time
 	 */
 	public record Answer<T>(T value, Instant at, boolean superseded) {
 	}

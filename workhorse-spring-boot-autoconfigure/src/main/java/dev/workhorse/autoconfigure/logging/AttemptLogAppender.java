@@ -54,7 +54,7 @@ final class AttemptLogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
 
 	@Override
 	public <T> T aroundAttempt(JobContext job, Map<String, String> traceContext, Callable<T> proceed) throws Exception {
-		// Check before each attempt, because Logback drops all appenders when its
+		// Check before each attempt that this appender is still attached, because Logback drops all appenders when its
 		// configuration is reloaded.
 		if (!this.root.isAttached(this)) {
 			start();
@@ -71,8 +71,7 @@ final class AttemptLogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
 	}
 
 	/**
-	 * Capture nothing, because a line cannot be attributed to one job of a batch. Without
-	 * this override, Workhorse would warn that the interceptor misses batches.
+	 * Capture no log lines for a batch handler, because a line cannot be attributed to one job of the batch. Without this override, Workhorse would warn that this interceptor is not applied to batches.
 	 */
 	@Override
 	public <T> T aroundBatch(List<JobContext> jobs, List<Map<String, String>> traceContexts, Callable<T> proceed)

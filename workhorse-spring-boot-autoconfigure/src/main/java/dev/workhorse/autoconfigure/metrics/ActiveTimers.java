@@ -10,7 +10,7 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 
 /**
- * Records the long task timers of requests and attempts. Spring Boot recorded them for
+ * Records Micrometer's long task timers for enqueue requests and job attempts. Spring Boot recorded them for
  * all observations up to 4.1, and since 4.2 does so only if a property enables them.
  */
 final class ActiveTimers implements ObservationHandler<Observation.Context> {
@@ -31,9 +31,7 @@ final class ActiveTimers implements ObservationHandler<Observation.Context> {
 
 	@Override
 	public void onStart(Observation.Context context) {
-		// Spring Boot calls its meter handler before this one, and that handler stores
-		// its samples in the context. Add a long task timer only if it has started a
-		// timer but no long task timer.
+		// Spring Boot's own meter handler runs before this one, and stores the timers that it starts in the context. Start a long task timer only if that handler has started an ordinary timer but no long task timer.
 		if (context.containsKey(Timer.Sample.class) && !context.containsKey(LongTaskTimer.Sample.class)) {
 			LongTaskTimer timer = this.registry.more()
 				.longTaskTimer(context.getName() + ".active",

@@ -187,8 +187,7 @@ final class JobGauges {
 		updateRecurringJobs(stores);
 	}
 
-	// Tagged by job type rather than by name, because there may be a recurring job for
-	// each customer.
+	// Updates the gauge of how long recurring jobs have gone without success. It is tagged by job type rather than by the recurring job's name, because one recurring job for each customer would create too many time series.
 	private void updateRecurringJobs(List<Count> stores) {
 		Map<Tags, Double> ages = new HashMap<>();
 		for (Count store : stores) {
@@ -283,9 +282,9 @@ final class JobGauges {
 	}
 
 	/**
-	 * The figures of one job store.
+	 * The values for the gauges of one job store.
 	 *
-	 * @param statistics its jobs and keys
+	 * @param statistics the counts of its jobs and keys
 	 * @param retrying its jobs that are being retried, by type
 	 * @param deadLettersCapped whether counting its dead letters stopped early
 	 * @param issues what needs attention in it

@@ -129,7 +129,7 @@ final class LocalServer {
 	}
 
 	/**
-	 * Whether this start has created the database.
+	 * Whether the database was newly created when this server started, rather than kept from an earlier run.
 	 */
 	boolean isNew() {
 		return this.created;

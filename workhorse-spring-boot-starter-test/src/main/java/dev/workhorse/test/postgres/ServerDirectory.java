@@ -66,8 +66,7 @@ final class ServerDirectory {
 	}
 
 	/**
-	 * A marker file that exists while the data directory may be deleted: during its
-	 * initialization, and always for a test.
+	 * The path of a marker file whose presence means that the data directory is safe to delete. It exists until a development database is fully initialized, and always for a test's database.
 	 */
 	Path disposable() {
 		return this.path.resolve("disposable");

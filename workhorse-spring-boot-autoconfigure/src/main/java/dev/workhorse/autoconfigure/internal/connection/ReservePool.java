@@ -21,18 +21,16 @@ import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 
 /**
- * A small copy of the application's pool, which connects only while that pool is
- * exhausted. The worker's pool cannot serve as the reserve: a slow search would delay
- * heartbeats and results, and its planner settings do not suit searches.
+ * A small copy of the application's pool, which supplies connections for operator requests, such as job searches, only while that pool is exhausted. The worker's pool cannot serve this purpose: a slow search would delay heartbeats and the storing of job results, and its planner settings do not suit searches.
  */
 final class ReservePool extends HikariDataSource implements ConnectionReserve {
 
 	private static final Logger logger = LoggerFactory.getLogger(ReservePool.class);
 
-	/** With two connections, one slow search delays no abort. */
+	/** Two connections, so that an operator can still abort jobs through one while a slow job search occupies the other. */
 	private static final int SIZE = 2;
 
-	/** The shortest that HikariCP allows. */
+	/** How long an unused connection stays open. This is the shortest idle timeout that HikariCP allows. */
 	private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
 	private static final Set<Class<?>> NEUTRAL_PROXIES = Set.of(LazyConnectionDataSourceProxy.class,
@@ -45,7 +43,7 @@ final class ReservePool extends HikariDataSource implements ConnectionReserve {
 	}
 
 	/**
-	 * Create the reserve, unless the {@code DataSource} is more than a plain pool. A
+	 * Create a small spare copy of the application's pool, or return {@code null} if the {@code DataSource} is not a plain HikariCP pool. A
 	 * wrapper or a subclass may set a tenant or a role on each connection, and a copy of
 	 * the pool would bypass that.
 	 */
@@ -81,7 +79,7 @@ final class ReservePool extends HikariDataSource implements ConnectionReserve {
 			return getConnection();
 		}
 		catch (SQLException ex) {
-			// The application's pool may be merely busy, so the caller waits for it.
+			// This reserve pool could not supply a connection. Return null, so that the caller waits for the application's pool, which may soon have a free one.
 			logger.debug("Could not take a connection from the reserve", ex);
 			return null;
 		}

@@ -79,9 +79,7 @@ public final class WorkerConnections implements SmartLifecycle, AutoCloseable {
 		return this.running;
 	}
 
-	// Spring stops the beans that depend on this one first, including the worker. The
-	// lowest phase stops last, so it does not make those beans stop earlier than their
-	// own phases say.
+	// Spring stops the beans that depend on this one first, including the worker. This bean therefore uses the lowest phase, which stops last. A higher phase would force those beans to stop earlier than their own phases specify.
 	@Override
 	public int getPhase() {
 		return Integer.MIN_VALUE;

@@ -49,9 +49,7 @@ final class EventKeys {
 	}
 
 	/**
-	 * Create the request to try first. If the key already exists in the scope of the
-	 * event's class, use that scope, because the key there expires later than the one in
-	 * the listener's scope.
+	 * Create the first enqueue request to try for an event. The event's idempotency key normally goes into the listener's scope (key namespace). If an earlier event has put the same key into the separate scope for this event class, use that scope instead, because the key there expires later.
 	 */
 	EnqueueRequest request(DurableListener listener, Object event) {
 		String key = (listener.polymorphic()) ? PayloadType.of(event.getClass()).key(event) : null;
@@ -65,7 +63,7 @@ final class EventKeys {
 	}
 
 	/**
-	 * Create the request to try after a conflict.
+	 * Create the enqueue request to try next, after the event's idempotency key turned out to be in use in the listener's scope (key namespace). The new request uses the separate scope for the event's class.
 	 * @return the request, or {@code null} if an earlier event of the same class already
 	 * has the key
 	 */
@@ -101,7 +99,7 @@ final class EventKeys {
 	}
 
 	private static String classScope(DurableListener listener, Object event) {
-		// Hash the names, because together they may exceed the maximum length of a scope.
+		// Hash the job type and the event's class name, because together they may exceed the maximum length of a key's scope name.
 		String names = listener.jobType() + "/" + event.getClass().getName();
 		return event.getClass().getSimpleName() + "/" + UUID.nameUUIDFromBytes(names.getBytes(StandardCharsets.UTF_8));
 	}

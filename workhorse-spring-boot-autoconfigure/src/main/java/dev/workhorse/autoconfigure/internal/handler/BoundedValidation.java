@@ -37,12 +37,10 @@ final class BoundedValidation {
 	}
 
 	/**
-	 * Return a validator that limits its messages. Use it for a single value, and pass it
-	 * a {@link PayloadErrors}, which recognizes the placeholders.
+	 * Return a validator that builds real messages only for the first 100 violations, and numbered placeholder messages for the rest. Use it to validate a single value, and pass it a {@link PayloadErrors}, which recognizes those placeholders.
 	 */
 	static Validator of(Validator validator) {
-		// OptionalValidatorFactoryBean supports no class if there is no Bean Validation
-		// provider.
+		// The supports() call detects a missing Bean Validation provider: without one, OptionalValidatorFactoryBean returns false for every class.
 		if (!SUPPORTED_VALIDATORS.contains(validator.getClass().getName()) || !validator.supports(Object.class)) {
 			return validator;
 		}

@@ -36,7 +36,7 @@ final class HiddenHandlers {
 	}
 
 	/**
-	 * Create a bean if it may have more handlers than its declared type.
+	 * Instantiate a lazy bean if its actual class may have handler methods that its declared type lacks.
 	 * @return the bean, or {@code null} if it was not created
 	 */
 	static @Nullable Object createIfAny(ConfigurableListableBeanFactory beanFactory, String beanName,

@@ -27,8 +27,7 @@ final class JobTransactionAttribute extends DelegatingTransactionAttribute {
 	private final long cancellationsSeenBefore;
 
 	/**
-	 * Whether around advice runs outside the transaction. Such advice may catch an
-	 * exception as a fallback, and rely on the transaction having committed.
+	 * Whether an AOP around advice encloses the handler's transaction. Such advice may catch the handler's checked exception and run fallback code, which may rely on Spring having committed the transaction.
 	 */
 	private final boolean mayHaveFallback;
 
@@ -51,9 +50,7 @@ final class JobTransactionAttribute extends DelegatingTransactionAttribute {
 			return this.call.isStopped()
 					|| (!this.mayHaveFallback && !declares(ex) && this.call.mayRollBackForFailedStep(ex));
 		}
-		// This is a service that the handler calls. The handler may catch its exception
-		// and rely on its commit, so roll back only if the stop of the job has reached
-		// this code.
+		// This transactional method is not the handler, but a service that the handler calls. The handler may catch its exception and rely on its commit. So roll back only if Workhorse has stopped the job in a way that may have cut this method short, such as by an interrupt.
 		return this.call.wasCodeCutShortByStopSince(this.cancellationsSeenBefore);
 	}
 

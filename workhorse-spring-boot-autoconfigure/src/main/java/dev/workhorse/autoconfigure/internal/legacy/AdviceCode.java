@@ -88,8 +88,7 @@ final class AdviceCode extends ClassVisitor {
 	}
 
 	private boolean letsWaitsPassIn(String method) {
-		// For compatibility with earlier releases, this check ignores every catch in a
-		// method that has a try-with-resources.
+		// A class is plain if it calls proceed() itself, hands the join point to no other class or callback, and catches neither Throwable nor Error. For compatibility with earlier releases, this check ignores every catch in a method that has a try-with-resources.
 		boolean classIsPlain = any((body) -> body.proceeds) && !any(
 				(body) -> body.passesJoinPointElsewhere() || (body.catchesErrors() && !body.triesWithResources));
 		return classIsPlain || any((body) -> body.usesSuspendExecution)
@@ -113,8 +112,7 @@ final class AdviceCode extends ClassVisitor {
 	}
 
 	private Use useIn(String method, Set<Call> path) {
-		// An object that receives the join point in its constructor may be a callback,
-		// whose caller may catch the error.
+		// An object that receives the join point in its constructor may be a callback. Assume that any of its methods is called, and that the unknown caller may catch the SuspendExecution that proceed() throws.
 		if (method.startsWith("<init>")) {
 			return this.methods.values()
 				.stream()
@@ -129,8 +127,7 @@ final class AdviceCode extends ClassVisitor {
 		if (this.superName != null) {
 			return new AdviceCode(this.advice, this.superName).useIn(method, path);
 		}
-		// The method's code is not available. If it returns Object, assume that it
-		// proceeds and returns the handler's result.
+		// The bytecode of the method that receives the join point is not available. If the method returns Object, assume that it calls proceed(), and that it may catch errors.
 		return (method.endsWith(")Ljava/lang/Object;")) ? Use.MAY_CATCH : Use.ONLY_READS;
 	}
 
@@ -147,7 +144,7 @@ final class AdviceCode extends ClassVisitor {
 
 	/**
 	 * How code uses a join point: it only reads it, proceeds and lets errors pass, or
-	 * proceeds and may catch errors. When two uses are combined, the later constant wins.
+	 * proceeds and may catch errors. When code uses it in several ways, the constant that is declared last here applies.
 	 */
 	private enum Use {
 
@@ -179,8 +176,7 @@ final class AdviceCode extends ClassVisitor {
 		private boolean triesWithResources;
 
 		/**
-		 * The number of compiler-generated catch blocks that the last method call
-		 * indicates. They count only if the next instruction rethrows.
+		 * If the last visited instruction called {@code addSuppressed} or {@code closeFinally}, the number of catch blocks that the compiler generates around such a call to close a resource; otherwise 0. It is added to {@code generatedCatches} only if the next instruction is a throw.
 		 */
 		private int generatedCatchesOfLastCall;
 

@@ -16,7 +16,7 @@ import org.springframework.cache.interceptor.AbstractCacheInvoker;
 import org.springframework.util.ClassUtils;
 
 /**
- * Guesses whether an AOP advice should see a handler's wait as a thrown
+ * Guesses whether an AOP advice should see a handler's suspension (for a sleep or a signal, for example) as a thrown
  * {@link SuspendExecution} or as a normal return, for applications that have not set
  * {@code workhorse.advice.hide-waits-from}. The error is thrown only through advice that
  * does not seem to treat it as a failure.

@@ -95,8 +95,7 @@ public final class Jackson3FinalFields extends ValueDeserializerModifier {
 	}
 
 	private boolean isStoredAs(@Nullable Object initial, @Nullable Object stored, JavaType type) {
-		// Always use the stored value for application classes, which may read state that
-		// they do not write, and for times, whose initial value may be the current time.
+		// Return false, so that the stored value replaces the field's initial value, in two cases where equal JSON proves nothing: an application class may deserialize properties that it does not serialize, and a date or time may have been initialized to the current time.
 		if (initial instanceof Date || initial instanceof Calendar || initial instanceof Temporal
 				|| (!type.isContainerType() && !type.isRecordType() && !type.isEnumType()
 						&& !type.getRawClass().getPackageName().startsWith("java."))) {

@@ -35,7 +35,7 @@ import tools.jackson.databind.util.TokenBuffer;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Lets Jackson 3 read JSON that Jackson 2 spelled differently. Unknown property names are
+ * Lets Jackson 3 read JSON in which Jackson 2 has written property names or enum constants differently than Jackson 3 expects them. Unknown property names are
  * passed to {@link Spellings}, and unknown enum constants to {@link ValueSpellings}.
  */
 public final class Jackson3Spellings extends DeserializationProblemHandler {
@@ -60,8 +60,7 @@ public final class Jackson3Spellings extends DeserializationProblemHandler {
 				@Override
 				public BeanDeserializerBuilder updateBuilder(DeserializationConfig config,
 						BeanDescription.Supplier bean, BeanDeserializerBuilder builder) {
-					// Only if the application has no problem handler of its own, which
-					// could reject the unknown properties.
+					// Make Jackson report unknown properties instead of skipping them, but only if that cannot fail the read. A DeserializationProblemHandler of the application could reject them.
 					if (!config.isEnabled(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
 							&& config.getProblemHandlers().next() == null) {
 						builder.setIgnoreUnknownProperties(false);

@@ -34,8 +34,8 @@ public final class TimeText {
 	}
 
 	/**
-	 * Read a time. A date means the start of that day.
-	 * @param zone applies to a text without an offset
+	 * Parse a timestamp. A date without a time means the start of that day.
+	 * @param zone the time zone to use if the text has no UTC offset
 	 */
 	public static Instant parse(String field, String text, ZoneId zone) {
 		try {
@@ -63,8 +63,7 @@ public final class TimeText {
 		if (iso.matches(".*T[\\d:.]+")) {
 			return LocalDateTime.parse(iso).atZone(zone).toInstant();
 		}
-		// Only Instant.parse accepts 24:00:00 and leap seconds, but it refuses shortened
-		// forms such as a time without seconds.
+		// Use Instant.parse for 24:00:00 and leap seconds, which only it accepts. Use OffsetDateTime.parse otherwise, because it also accepts shortened forms, such as a time without seconds.
 		return (iso.matches(".*T(24|23:59:60).*")) ? Instant.parse(iso) : OffsetDateTime.parse(iso).toInstant();
 	}
 

@@ -26,7 +26,7 @@ import org.springframework.util.StringUtils;
  */
 public final class PageAnswers {
 
-	/** The path at which the operator page requests the digest of a key. */
+	/** The path at which the operator page requests the digest (shortened hash) of an idempotency key or other job key. */
 	public static final String DIGEST = "digest";
 
 	/**
@@ -42,7 +42,7 @@ public final class PageAnswers {
 	public static final String ACCESS = "access";
 
 	/**
-	 * The header that carries the URL-encoded body of a digest request, for users who are
+	 * The header that carries the URL-encoded JSON body of a request for a key's digest (its shortened hash), for users who are
 	 * not allowed to send a {@code POST}.
 	 */
 	public static final String LOOKUP_HEADER = "Workhorse-Key-Lookup";
@@ -59,7 +59,7 @@ public final class PageAnswers {
 	}
 
 	/**
-	 * Compute the digest of a key that a user has entered. The key arrives in the body of
+	 * Compute the digest (shortened hash) of a job key that a user has entered. The key arrives in the body of
 	 * a {@code POST}, so that it appears in no URL and no access log. This is not an
 	 * actuator operation, because an operation with a body would need write access.
 	 * @param store the job store, if the application declares any

@@ -22,10 +22,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 
 /**
- * Runs a request in every declared job store, and reports the stores that could not
- * answer. The request runs on the caller's thread, because masking and
+ * Runs a request in every declared job store, and reports the stores in which it failed or timed out. The request runs on the caller's thread, because masking and
  * {@code JobStores.callIn} may depend on the thread's signed-in user. To keep that thread
- * from blocking, a quick probe on other threads first finds the stores that hang.
+ * from blocking, a quick test query on other threads first finds the stores that hang.
  */
 final class AllStores {
 
@@ -45,7 +44,7 @@ final class AllStores {
 
 	/**
 	 * Run a query in each store, one after the other.
-	 * @param question returns {@code null} if the current store has nothing
+	 * @param question the query, which returns {@code null} if it finds no match in the current store
 	 * @throws InvalidRequestException if every store that was asked refuses the request
 	 */
 	Answers ask(Supplier<@Nullable Extended> question) {
@@ -91,9 +90,9 @@ final class AllStores {
 	}
 
 	/**
-	 * The answers of all stores. Each store is either searched or unavailable.
+	 * The results of running one request in every job store. Each store is listed as either searched or unavailable.
 	 *
-	 * @param items the answer of each store that has something, with its {@code store}
+	 * @param items the result of each store that found a match, with the store's name in the JSON field {@code store}
 	 * @param searched the names of the stores that answered
 	 * @param unavailable the other stores
 	 */

@@ -39,7 +39,7 @@ public record Route(OperationType type, String path, @Nullable String action, Li
 	}
 
 	/**
-	 * Declare an action that records its actor and reason.
+	 * Declare a {@code POST} route for an operator action. It takes the parameters {@code by} and {@code reason}, which say who performs the action and why.
 	 */
 	public static Builder action(String path, String action) {
 		return post(path, action).reading(Parameters.BY, Parameters.REASON);
@@ -90,15 +90,15 @@ public record Route(OperationType type, String path, @Nullable String action, Li
 	}
 
 	/**
-	 * Answers a request with {@code store=*} for one job store at a time. An
+	 * Handles a request with {@code store=*}, which addresses all job stores. It is called once for each store. An
 	 * implementation must not change jobs or show payloads, because the request names no
 	 * store that the application's access rules could check.
 	 */
 	public interface StoreQuestion {
 
 		/**
-		 * Answer the request for the current store.
-		 * @return the store's answer, or {@code null} if the store has no match
+		 * Run the request against one job store, the one that is selected on this thread.
+		 * @return what was found in that store, or {@code null} if it has no match
 		 */
 		@Nullable Extended ask(RouteRequest request);
 

@@ -40,14 +40,14 @@ public final class RouteRequest {
 	}
 
 	/**
-	 * The <code>{id}</code> of the path.
+	 * Return the value of the path variable <code>{id}</code>, such as the id of a job.
 	 */
 	public UUID id() {
 		return Parameter.convert("id", variable("{id}"), UUID.class);
 	}
 
 	/**
-	 * The <code>{name}</code> of the path.
+	 * Return the value of the path variable <code>{name}</code>, such as the name of a queue.
 	 */
 	public String name() {
 		return variable("{name}");

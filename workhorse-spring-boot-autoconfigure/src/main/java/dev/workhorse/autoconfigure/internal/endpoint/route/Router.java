@@ -45,7 +45,7 @@ public final class Router {
 	}
 
 	/**
-	 * Answer a call.
+	 * Handle a request to the endpoint by running the route that matches it.
 	 * @return the response, or {@code null} if the route or its target does not exist
 	 * @throws InvalidEndpointRequestException if the input is refused
 	 */
@@ -78,8 +78,7 @@ public final class Router {
 		// answers.
 		RouteRequest request = read(route, call);
 		Extended answers = new Extended(this.allStores.ask(() -> question.ask(read(route, call))));
-		// Say whether payloads were searched even if no store found anything, so that the
-		// caller can interpret the empty result.
+		// A search looks into payloads only if the caller may see them. Report whether it did, even if no job store found anything, so that the caller can interpret the empty result.
 		boolean searches = route.parameters().stream().anyMatch(Parameter::isFilter);
 		return answers.with("payloadsSearched", (searches) ? request.values().areShown() : null);
 	}

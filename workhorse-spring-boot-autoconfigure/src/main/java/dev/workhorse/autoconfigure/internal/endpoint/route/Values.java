@@ -63,7 +63,7 @@ public final class Values {
 	}
 
 	/**
-	 * Mask an event filter. A pointer such as {@code /card/number} is sanitized under the
+	 * Mask the sensitive values in an event filter, which maps JSON pointers to the values that an awaited event must have. The value of a pointer such as {@code /card/number} is sanitized under the
 	 * key {@code payload.card.number}.
 	 */
 	public @Nullable Object filter(@Nullable String json) {

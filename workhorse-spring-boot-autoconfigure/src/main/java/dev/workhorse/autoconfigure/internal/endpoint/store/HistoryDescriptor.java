@@ -15,13 +15,13 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 /**
  * The JSON form of a {@link JobHistory.Report}.
  *
- * @param from when the first step begins
- * @param until when the last step ends
- * @param stepSeconds the length of a step
- * @param total the whole period
- * @param overTime each step
- * @param byType each job type
- * @param capped whether types are missing
+ * @param from the start of the reported period
+ * @param until the end of the reported period
+ * @param stepSeconds the length of the intervals into which the period is divided
+ * @param total the job counts and durations of the whole period
+ * @param overTime the same figures for each interval
+ * @param byType the same figures for each job type
+ * @param capped whether {@code byType} was cut off, so that some job types are missing
  */
 record HistoryDescriptor(Instant from, Instant until, long stepSeconds, Figures total, List<Figures> overTime,
 		Map<String, Figures> byType, boolean capped) implements OperationResponseBody {
@@ -44,8 +44,8 @@ record HistoryDescriptor(Instant from, Instant until, long stepSeconds, Figures 
 	 * @param failedAttempts attempts that failed
 	 * @param postponements how often a job was postponed
 	 * @param errors the most frequent classes of errors
-	 * @param otherErrors how often others occurred
-	 * @param waitedMs from due to started; {@code null} if nothing started
+	 * @param otherErrors how often errors occurred that {@code errors} does not list
+	 * @param waitedMs how long jobs waited between becoming due and starting; {@code null} if nothing started
 	 * @param ranMs how long handlers ran; {@code null} if none did
 	 */
 	record Figures(long accepted, long repeated, long succeeded, long failed, long failedAttempts, long postponements,
@@ -67,7 +67,7 @@ record HistoryDescriptor(Instant from, Instant until, long stepSeconds, Figures 
 	/**
 	 * How often an error occurred.
 	 *
-	 * @param name its class, and that of its root cause
+	 * @param name the exception's class, and that of its root cause
 	 * @param count the number of failures and postponements
 	 */
 	record ErrorCount(String name, long count) {
