@@ -33,17 +33,17 @@ final class MdcInterceptor implements WorkhorseInterceptor {
 
 	@Override
 	public <T> T aroundEnqueue(EnqueueCall call, Supplier<T> proceed) {
-		call.traceContext(values());
+		call.traceContext(currentMdcValues());
 		return proceed.get();
 	}
 
 	@Override
 	public <T> T aroundEmit(EmitCall call, Supplier<T> proceed) {
-		call.traceContext(values());
+		call.traceContext(currentMdcValues());
 		return proceed.get();
 	}
 
-	private Map<String, String> values() {
+	private Map<String, String> currentMdcValues() {
 		Map<String, String> values = new LinkedHashMap<>();
 		for (String key : this.keys) {
 			String value = MDC.get(key);

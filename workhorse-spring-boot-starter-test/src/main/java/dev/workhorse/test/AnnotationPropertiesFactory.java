@@ -30,12 +30,12 @@ final class AnnotationPropertiesFactory implements ContextCustomizerFactory {
 			return null;
 		}
 		Map<String, Object> properties = new HashMap<>();
-		properties.put(OwnSchema.WORKERS, annotation.workers());
+		properties.put(OwnSchema.WORKERS_PROPERTY, annotation.workers());
 		properties.put("spring.test.database.replace", annotation.replaceDatabase());
 		// Set the property only if the attribute is true, so that the default of false
 		// does not override a workhorse.test.strict that is set for all tests.
 		if (annotation.strict()) {
-			properties.put(OwnSchema.STRICT, true);
+			properties.put(OwnSchema.STRICT_PROPERTY, true);
 		}
 		return new AnnotationProperties(properties);
 	}

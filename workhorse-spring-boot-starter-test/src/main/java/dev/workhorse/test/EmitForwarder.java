@@ -6,7 +6,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Creates the SQL function {@code emit} in the schema that {@value OwnSchema#EMIT} names,
+ * Creates the SQL function {@code emit} in the schema that {@value OwnSchema#EMIT_SCHEMA_PROPERTY} names,
  * as a stub that forwards to the test's own schema. It never replaces the function of a
  * real job store.
  */

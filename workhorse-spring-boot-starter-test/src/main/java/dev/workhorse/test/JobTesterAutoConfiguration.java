@@ -23,7 +23,7 @@ import org.springframework.transaction.PlatformTransactionManager;
  * code starts without Spring's test framework is not affected.
  */
 @AutoConfiguration(after = WorkhorseAutoConfiguration.class)
-@ConditionalOnProperty(OwnSchema.NAME)
+@ConditionalOnProperty(OwnSchema.SCHEMA_PROPERTY)
 @ConditionalOnBean(JobStoreDataSource.class)
 public final class JobTesterAutoConfiguration {
 
@@ -37,8 +37,8 @@ public final class JobTesterAutoConfiguration {
 
 	@Bean
 	TestJobStores workhorseTestJobStore(JobStoreDataSource dataSource,
-			@Value("${" + OwnSchema.NAME + "}") String schema, @Value("${" + OwnSchema.EMIT + ":}") String emitSchema,
-			@Value("${" + OwnSchema.WORKERS + ":false}") boolean workers, ListableBeanFactory beans) {
+			@Value("${" + OwnSchema.SCHEMA_PROPERTY + "}") String schema, @Value("${" + OwnSchema.EMIT_SCHEMA_PROPERTY + ":}") String emitSchema,
+			@Value("${" + OwnSchema.WORKERS_PROPERTY + ":false}") boolean workers, ListableBeanFactory beans) {
 		return new TestJobStores(dataSource.get(), schema, (emitSchema.isEmpty()) ? null : emitSchema, workers, beans);
 	}
 
@@ -48,13 +48,13 @@ public final class JobTesterAutoConfiguration {
 	}
 
 	@Bean
-	@ConditionalOnBooleanProperty(name = OwnSchema.WORKERS, havingValue = false, matchIfMissing = true)
+	@ConditionalOnBooleanProperty(name = OwnSchema.WORKERS_PROPERTY, havingValue = false, matchIfMissing = true)
 	WorkhorseCustomizer workhorseManualCustomizer(JobStoreDataSource dataSource) {
 		return (builder) -> builder.manual().workerDataSource(dataSource.get());
 	}
 
 	@Bean
-	@ConditionalOnBooleanProperty(name = OwnSchema.WORKERS, havingValue = false, matchIfMissing = true)
+	@ConditionalOnBooleanProperty(name = OwnSchema.WORKERS_PROPERTY, havingValue = false, matchIfMissing = true)
 	static ManualAwait workhorseManualAwait(ObjectProvider<Workhorse> workhorse, ObjectProvider<JobTester> tester) {
 		return new ManualAwait(workhorse, tester);
 	}
@@ -68,7 +68,7 @@ public final class JobTesterAutoConfiguration {
 	JobTester jobTester(Workhorse workhorse, TestJobStores stores, SharedConnections connections,
 			ObjectProvider<PlatformTransactionManager> managers, ObjectProvider<PayloadCodec> codecs, KeyOwners owners,
 			Environment environment) {
-		Differences differences = new Differences(environment.getProperty(OwnSchema.STRICT, Boolean.class, false));
+		WorkerDifferenceReporter differences = new WorkerDifferenceReporter(environment.getProperty(OwnSchema.STRICT_PROPERTY, Boolean.class, false));
 		ManualRuns runs = new ManualRuns(workhorse, stores, new TestTransaction(connections, managers, differences),
 				new QueueChecks(workhorse, stores, environment), differences);
 		PayloadCodec codec = codecs.getIfAvailable(Jackson2PayloadCodec::new);

@@ -76,17 +76,17 @@ final class ManualAwait implements BeanPostProcessor {
 			return result.get();
 		}
 		catch (AwaitTimeoutException ex) {
-			throw unfinished(jobId, timeout);
+			throw timeoutException(jobId, timeout);
 		}
 		catch (JobNotSucceededException ex) {
 			// await polls on its own connection, which cannot see the test's uncommitted
 			// jobs. A job that it reports as missing may therefore just be unfinished.
 			boolean uncommitted = ex.state() == null && this.workhorse.getObject().jobs().find(ex.jobId()).isPresent();
-			throw (uncommitted) ? unfinished(jobId, timeout) : ex;
+			throw (uncommitted) ? timeoutException(jobId, timeout) : ex;
 		}
 	}
 
-	private AwaitTimeoutException unfinished(UUID jobId, Duration timeout) {
+	private AwaitTimeoutException timeoutException(UUID jobId, Duration timeout) {
 		AwaitTimeoutException timedOut = new AwaitTimeoutException(jobId, timeout);
 		timedOut.addSuppressed(new IllegalStateException(
 				"No more jobs are due in this test; send what the job waits for, or call advance(duration):%n%s"

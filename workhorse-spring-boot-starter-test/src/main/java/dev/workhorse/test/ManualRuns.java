@@ -40,10 +40,10 @@ final class ManualRuns {
 
 	private final QueueChecks queues;
 
-	private final Differences differences;
+	private final WorkerDifferenceReporter differences;
 
 	ManualRuns(Workhorse workhorse, TestJobStores stores, TestTransaction transaction, QueueChecks queues,
-			Differences differences) {
+			WorkerDifferenceReporter differences) {
 		this.workhorse = workhorse;
 		this.stores = stores;
 		this.transaction = transaction;
@@ -125,7 +125,7 @@ final class ManualRuns {
 			if (!this.differences.strict()) {
 				// Let the job see events that the test emitted earlier. The job exists
 				// only during this call, so the test has no chance to emit them later.
-				this.stores.current().admitEarlierEvents(jobId);
+				this.stores.current().makeEarlierEventsVisible(jobId);
 			}
 			JobRun run = runNow(jobId);
 			warnOfUnreadSignals(run);

@@ -50,15 +50,15 @@ final class QueueChecks {
 				.formatted(queue, new TreeSet<>(served), queue);
 		}
 		Rates limits = this.rates.get(queue);
-		if (limits != null && (exceeds(jobId, false, limits.rateLimit(), limits.ratePeriod())
-				|| exceeds(jobId, true, limits.rateLimitPerKey(), limits.ratePeriodPerKey()))) {
+		if (limits != null && (exceedsRateLimit(jobId, false, limits.rateLimit(), limits.ratePeriod())
+				|| exceedsRateLimit(jobId, true, limits.rateLimitPerKey(), limits.ratePeriodPerKey()))) {
 			return "A rate limit of queue '%s' would have delayed a job, but JobTester applies no rate limits; raise the limit for this test, or use workers = true"
 				.formatted(queue);
 		}
 		return null;
 	}
 
-	private boolean exceeds(UUID jobId, boolean perKey, @Nullable Integer limit, Duration period) {
+	private boolean exceedsRateLimit(UUID jobId, boolean perKey, @Nullable Integer limit, Duration period) {
 		return limit != null && this.stores.current().countStarts(jobId, perKey, period) > limit;
 	}
 

@@ -48,13 +48,13 @@ final class SavepointConnection implements InvocationHandler {
 		switch (method.getName() + "/" + arguments.length) {
 			case "setAutoCommit/1" -> setAutoCommit((Boolean) arguments[0]);
 			case "setReadOnly/1" -> this.readOnly = (Boolean) arguments[0];
-			case "commit/0" -> end().commit();
-			case "rollback/0" -> end().rollback();
+			case "commit/0" -> detachTransaction().commit();
+			case "rollback/0" -> detachTransaction().rollback();
 			case "rollback/1" -> transaction().rollback((Savepoint) arguments[0]);
 			case "releaseSavepoint/1" -> transaction().release((Savepoint) arguments[0]);
 			case "close/0" -> {
 				this.closed = true;
-				end().rollback();
+				detachTransaction().rollback();
 			}
 			case "setTransactionIsolation/1" -> {
 				// Ignored: the isolation level cannot change, because the test's
@@ -112,7 +112,7 @@ final class SavepointConnection implements InvocationHandler {
 		if (!this.autoCommit) {
 			return call(target, method, arguments);
 		}
-		Transaction single = end();
+		Transaction single = detachTransaction();
 		try {
 			Object result = call(target, method, arguments);
 			single.commit();
@@ -135,7 +135,7 @@ final class SavepointConnection implements InvocationHandler {
 
 	private void setAutoCommit(boolean autoCommit) throws SQLException {
 		if (autoCommit != this.autoCommit) {
-			end().commit();
+			detachTransaction().commit();
 			this.autoCommit = autoCommit;
 		}
 	}
@@ -148,7 +148,7 @@ final class SavepointConnection implements InvocationHandler {
 		return this.transaction;
 	}
 
-	private Transaction end() {
+	private Transaction detachTransaction() {
 		Transaction ending = transaction();
 		this.transaction = null;
 		return ending;

@@ -37,7 +37,7 @@ final class Savepoints {
 	/** The jobs' transactions that are currently open as savepoints inside the test's transaction, the innermost first. */
 	private final Deque<Transaction> open = new ArrayDeque<>();
 
-	private final int writersOfTest;
+	private final int baselineWriterCount;
 
 	private final boolean checksConstraints;
 
@@ -48,7 +48,7 @@ final class Savepoints {
 		this.differences = differences;
 		// This class detects a job's writes by counting the session's transaction id locks. Assign an id to the test's own transaction before the first count, so that its lock is not later mistaken for a job's write.
 		execute("select pg_current_xact_id()");
-		this.writersOfTest = count(COUNT_WRITERS);
+		this.baselineWriterCount = count(COUNT_WRITERS);
 		this.checksConstraints = count("select count(*) from pg_trigger where tgdeferrable") > 0
 				&& testMeetsConstraints();
 	}
@@ -134,7 +134,7 @@ final class Savepoints {
 				innermost.releaseUnlessWritten();
 			}
 			if (this.start == null) {
-				this.writersBefore = (Savepoints.this.open.isEmpty()) ? Savepoints.this.writersOfTest
+				this.writersBefore = (Savepoints.this.open.isEmpty()) ? Savepoints.this.baselineWriterCount
 						: count(COUNT_WRITERS);
 				this.start = track(connection().setSavepoint());
 				Savepoints.this.open.push(this);

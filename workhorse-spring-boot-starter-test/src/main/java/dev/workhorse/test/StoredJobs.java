@@ -18,7 +18,7 @@ import dev.workhorse.operations.Page;
  */
 final class StoredJobs {
 
-	private static final int PAGE = 1_000;
+	private static final int PAGE_SIZE = 1_000;
 
 	private StoredJobs() {
 	}
@@ -30,7 +30,7 @@ final class StoredJobs {
 		List<JobDetails> all = new ArrayList<>();
 		String next = null;
 		do {
-			Page<JobSummary> page = jobs.list(JobFilter.all(), next, PAGE);
+			Page<JobSummary> page = jobs.list(JobFilter.all(), next, PAGE_SIZE);
 			page.items().forEach((job) -> jobs.find(job.id()).ifPresent(all::add));
 			next = page.next();
 		}

@@ -140,7 +140,7 @@ final class TestJobStores implements ApplicationListener<ContextRefreshedEvent>,
 		});
 	}
 
-	private JobStore replace(JobStore store) {
+	private JobStore redirectToTestSchema(JobStore store) {
 		String own = this.schema + "_" + this.schemas.incrementAndGet();
 		DataSource pool = Objects.requireNonNullElse(store.dataSource(), this.application);
 		DataSource database = (this.workers || pool.equals(this.application)) ? pool : new TenantDatabase(pool);
@@ -175,7 +175,7 @@ final class TestJobStores implements ApplicationListener<ContextRefreshedEvent>,
 			return this.original.obtain()
 				.all()
 				.stream()
-				.map((store) -> TestJobStores.this.replacements.computeIfAbsent(store.name(), (name) -> replace(store)))
+				.map((store) -> TestJobStores.this.replacements.computeIfAbsent(store.name(), (name) -> redirectToTestSchema(store)))
 				.toList();
 		}
 

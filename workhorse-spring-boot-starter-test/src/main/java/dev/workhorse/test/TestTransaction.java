@@ -22,17 +22,17 @@ import org.springframework.util.ClassUtils;
  */
 final class TestTransaction {
 
-	private static final boolean JPA = ClassUtils.isPresent("org.springframework.orm.jpa.EntityManagerHolder",
+	private static final boolean JPA_PRESENT = ClassUtils.isPresent("org.springframework.orm.jpa.EntityManagerHolder",
 			TestTransaction.class.getClassLoader());
 
 	private final SharedConnections connections;
 
 	private final ObjectProvider<PlatformTransactionManager> managers;
 
-	private final Differences differences;
+	private final WorkerDifferenceReporter differences;
 
 	TestTransaction(SharedConnections connections, ObjectProvider<PlatformTransactionManager> managers,
-			Differences differences) {
+			WorkerDifferenceReporter differences) {
 		this.differences = differences;
 		this.connections = connections;
 		this.managers = managers;
@@ -57,17 +57,17 @@ final class TestTransaction {
 		Set<String> noted = new LinkedHashSet<>();
 		IntSupplier sharing = this.connections.share(work, noted::add);
 		try {
-			return (this.differences.strict()) ? FreshThread.run(sharing) : suspended(manager, sharing);
+			return (this.differences.strict()) ? FreshThread.run(sharing) : runWithTransactionSuspended(manager, sharing);
 		}
 		finally {
-			if (JPA) {
+			if (JPA_PRESENT) {
 				PersistenceContexts.clear();
 			}
 			noted.forEach(this.differences::report);
 		}
 	}
 
-	private static int suspended(PlatformTransactionManager manager, IntSupplier work) {
+	private static int runWithTransactionSuspended(PlatformTransactionManager manager, IntSupplier work) {
 		TransactionTemplate suspending = new TransactionTemplate(manager);
 		suspending.setPropagationBehavior(TransactionDefinition.PROPAGATION_NOT_SUPPORTED);
 		return Objects.requireNonNull(suspending.execute((status) -> {

@@ -18,7 +18,7 @@ import dev.workhorse.workflow.SentSignal;
  */
 final class UnreadSignals {
 
-	private static final int PAGE = 100;
+	private static final int PAGE_SIZE = 100;
 
 	private UnreadSignals() {
 	}
@@ -38,7 +38,7 @@ final class UnreadSignals {
 		Set<String> names = new TreeSet<>();
 		String next = null;
 		do {
-			Page<SentSignal> page = workhorse.workflows().sentSignals(jobId, next, PAGE);
+			Page<SentSignal> page = workhorse.workflows().sentSignals(jobId, next, PAGE_SIZE);
 			page.items()
 				.stream()
 				.filter((sent) -> sent.step() == null && !sent.isDiscarded())

@@ -39,7 +39,7 @@ final class WatchedCall {
 		return CURRENT.get();
 	}
 
-	static boolean isEntry(StackFrame frame) {
+	static boolean isHandlerCallFrame(StackFrame frame) {
 		return frame.getDeclaringClass() == WatchedCall.class && frame.getMethodName().equals("survives");
 	}
 

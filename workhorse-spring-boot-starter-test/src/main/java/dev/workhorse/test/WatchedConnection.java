@@ -19,7 +19,7 @@ import org.springframework.jdbc.datasource.ConnectionProxy;
  */
 final class WatchedConnection implements InvocationHandler {
 
-	private static final Set<String> VERBS = Set.of("select", "insert", "update", "delete", "merge", "call");
+	private static final Set<String> SQL_VERBS = Set.of("select", "insert", "update", "delete", "merge", "call");
 
 	private final Connection target;
 
@@ -65,7 +65,7 @@ final class WatchedConnection implements InvocationHandler {
 		}
 		Object result = work.run();
 		return (result instanceof Statement statement && Statement.class.isAssignableFrom(method.getReturnType()))
-				? proxy(method.getReturnType(), watch(statement, proxy, name(arguments, "statement"))) : result;
+				? proxy(method.getReturnType(), watch(statement, proxy, sqlVerbOrDefault(arguments, "statement"))) : result;
 	}
 
 	private InvocationHandler watch(Statement statement, Object connection, String prepared) {
@@ -78,7 +78,7 @@ final class WatchedConnection implements InvocationHandler {
 				return work.run();
 			}
 			this.call.requireAlive();
-			return (this.target.getAutoCommit()) ? this.call.commit(name(arguments, prepared), work) : work.run();
+			return (this.target.getAutoCommit()) ? this.call.commit(sqlVerbOrDefault(arguments, prepared), work) : work.run();
 		};
 	}
 
@@ -88,10 +88,10 @@ final class WatchedConnection implements InvocationHandler {
 		return this.call.equals(WatchedCall.current());
 	}
 
-	private static String name(Object[] arguments, String otherwise) {
+	private static String sqlVerbOrDefault(Object[] arguments, String otherwise) {
 		String verb = (arguments.length > 0 && arguments[0] instanceof String sql)
 				? sql.strip().split("\\s", 2)[0].toLowerCase(Locale.ROOT) : "";
-		return (VERBS.contains(verb)) ? verb : otherwise;
+		return (SQL_VERBS.contains(verb)) ? verb : otherwise;
 	}
 
 }

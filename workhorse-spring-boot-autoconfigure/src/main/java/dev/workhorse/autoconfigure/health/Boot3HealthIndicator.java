@@ -49,7 +49,7 @@ final class Boot3HealthIndicator<T> implements FactoryBean<T> {
 	public T getObject() {
 		Class<?> indicator = load(INDICATOR);
 		return (T) Proxy.newProxyInstance(indicator.getClassLoader(), new Class<?>[] { indicator },
-				new Calls(this.health.get()));
+				new IndicatorInvocationHandler(this.health.get()));
 	}
 
 	private static Class<?> load(String name) {
@@ -59,11 +59,11 @@ final class Boot3HealthIndicator<T> implements FactoryBean<T> {
 	/**
 	 * Implements the methods of the proxy for Spring Boot 3.5's {@code HealthIndicator}.
 	 */
-	private static final class Calls implements InvocationHandler {
+	private static final class IndicatorInvocationHandler implements InvocationHandler {
 
 		private final WorkhorseHealth health;
 
-		Calls(WorkhorseHealth health) {
+		IndicatorInvocationHandler(WorkhorseHealth health) {
 			this.health = health;
 		}
 

@@ -42,15 +42,15 @@ final class IssueDetails {
 		details.accept("issueCount", this.issues.size());
 		details.accept("issues",
 				this.issues.stream().limit(MAX_ISSUES).map((each) -> withStore(each, describe(each.issue()))).toList());
-		details.accept("unhandledTypes", this.issues.stream().flatMap(IssueDetails::unhandled).toList());
+		details.accept("unhandledTypes", this.issues.stream().flatMap(IssueDetails::unhandledTypes).toList());
 		details.accept("pausedQueues", describeDetails(QueuePause.class, IssueDetails::describe).toList());
-		details.accept("recurringJobs", recurringJobs().limit(MAX_RECURRING_JOBS * stores()).toList());
+		details.accept("recurringJobs", recurringJobs().limit(MAX_RECURRING_JOBS * countStores()).toList());
 		details.accept("vacuumHeldBackBy",
 				describeDetails(VacuumBlocker.class, (blocker) -> blocker.description() + " since " + blocker.since())
 					.toList());
 	}
 
-	private long stores() {
+	private long countStores() {
 		return this.issues.stream().map(InStore::store).distinct().count();
 	}
 
@@ -71,7 +71,7 @@ final class IssueDetails {
 		return (found.store() != null) ? found.store() + ": " + text : text;
 	}
 
-	private static Stream<Object> unhandled(InStore found) {
+	private static Stream<Object> unhandledTypes(InStore found) {
 		String store = found.store();
 		return found.issue()
 			.details(UnhandledType.class)

@@ -42,13 +42,13 @@ public final class StoreSurvey<T> {
 	/**
 	 * While a job store's current query takes too long, the result of its previous query is returned instead, but only for this long.
 	 */
-	private static final Duration MAX_OVERDUE = Duration.ofMinutes(1);
+	private static final Duration MAX_TIME_TO_REUSE_PREVIOUS_RESULT = Duration.ofMinutes(1);
 
 	private final Workhorse workhorse;
 
 	private final Timing timing;
 
-	private final Supplier<T> question;
+	private final Supplier<T> query;
 
 	private final Map<String, StoreQuery<T>> latest = new HashMap<>();
 
@@ -64,7 +64,7 @@ public final class StoreSurvey<T> {
 	public StoreSurvey(Workhorse workhorse, Timing timing, Supplier<T> question) {
 		this.workhorse = workhorse;
 		this.timing = timing;
-		this.question = () -> OperatorCalls.run(question);
+		this.query = () -> OperatorCalls.run(question);
 	}
 
 	/**
@@ -73,7 +73,7 @@ public final class StoreSurvey<T> {
 	 */
 	public Map<String, Answer<T>> answers() {
 		Map<String, Answer<T>> answers = new TreeMap<>();
-		askAll().forEach((store, asked) -> {
+		queryAllStores().forEach((store, asked) -> {
 			Answer<T> answer = asked.await(this.timing.maxWait());
 			if (answer != null) {
 				answers.put(store, answer);
@@ -82,7 +82,7 @@ public final class StoreSurvey<T> {
 		return answers;
 	}
 
-	private synchronized Map<String, StoreQuery<T>> askAll() {
+	private synchronized Map<String, StoreQuery<T>> queryAllStores() {
 		List<StoreStatus> stores = this.workhorse.stores();
 		this.latest.keySet().retainAll(stores.stream().map(StoreStatus::name).collect(Collectors.toSet()));
 		this.threads.keySet().retainAll(stores.stream().map(StoreStatus::dataSource).collect(Collectors.toSet()));
@@ -90,7 +90,7 @@ public final class StoreSurvey<T> {
 		for (StoreStatus store : stores) {
 			if (!store.isStarting() && store.problem() == null) {
 				asked.put(store.name(), this.latest.compute(store.name(),
-						(name, before) -> (before == null || isOutdated(before, store)) ? ask(store, before) : before));
+						(name, before) -> (before == null || isOutdated(before, store)) ? startQuery(store, before) : before));
 			}
 		}
 		return asked;
@@ -102,11 +102,11 @@ public final class StoreSurvey<T> {
 		return asked.future().isDone() && (asked.future().isCompletedExceptionally() || !unchanged);
 	}
 
-	private StoreQuery<T> ask(StoreStatus store, @Nullable StoreQuery<T> before) {
+	private StoreQuery<T> startQuery(StoreStatus store, @Nullable StoreQuery<T> before) {
 		Answer<T> previous = (before != null) ? before.await(Duration.ZERO) : null;
 		return new StoreQuery<>(System.nanoTime(), previous,
 				CompletableFuture.supplyAsync(
-						() -> new Answer<>(this.workhorse.inStore(store.name(), this.question), Instant.now(), false),
+						() -> new Answer<>(this.workhorse.inStore(store.name(), this.query), Instant.now(), false),
 						this.threads.computeIfAbsent(store.dataSource(), (database) -> newThreads())));
 	}
 
@@ -163,7 +163,7 @@ public final class StoreSurvey<T> {
 		}
 
 		private @Nullable Answer<T> previousAnswerIfRecent() {
-			return (this.previous != null && age().compareTo(MAX_OVERDUE) < 0)
+			return (this.previous != null && age().compareTo(MAX_TIME_TO_REUSE_PREVIOUS_RESULT) < 0)
 					? new Answer<>(this.previous.value(), this.previous.at(), true) : null;
 		}
 

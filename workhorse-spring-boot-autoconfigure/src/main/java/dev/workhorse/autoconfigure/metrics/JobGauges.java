@@ -44,7 +44,7 @@ final class JobGauges {
 
 	private final Gauge jobs;
 
-	private final Gauge oldest;
+	private final Gauge oldestReadyAge;
 
 	private final Gauge unhandled;
 
@@ -62,9 +62,9 @@ final class JobGauges {
 
 	private final Gauge vacuumBlockedFor;
 
-	private final Gauge unsuccessful;
+	private final Gauge recurringUnsuccessfulAge;
 
-	private final Gauge capped;
+	private final Gauge countsCapped;
 
 	private final Gauge freeSlots;
 
@@ -79,7 +79,7 @@ final class JobGauges {
 		this.jobs = new Gauge(
 				MultiGauge.builder("workhorse.jobs").description("Live jobs, counted up to 100,000").baseUnit("jobs"),
 				registry);
-		this.oldest = new Gauge(MultiGauge.builder("workhorse.oldest.ready")
+		this.oldestReadyAge = new Gauge(MultiGauge.builder("workhorse.oldest.ready")
 			.description("How long the oldest due work has waited to start")
 			.baseUnit("seconds"), registry);
 		this.unhandled = new Gauge(MultiGauge.builder("workhorse.unhandled")
@@ -100,7 +100,7 @@ final class JobGauges {
 		this.pausedUntil = new Gauge(MultiGauge.builder("workhorse.paused.until")
 			.description("When a paused queue resumes or probes next, since the epoch; 0 if neither is planned")
 			.baseUnit("seconds"), registry);
-		this.capped = new Gauge(MultiGauge.builder("workhorse.capped")
+		this.countsCapped = new Gauge(MultiGauge.builder("workhorse.capped")
 			.description("1 if counting stopped early, so that the named gauge may be too low"), registry);
 		this.nodes = new Gauge(
 				MultiGauge.builder("workhorse.nodes").description("Live nodes that run jobs").baseUnit("nodes"),
@@ -108,7 +108,7 @@ final class JobGauges {
 		this.vacuumBlockedFor = new Gauge(MultiGauge.builder("workhorse.vacuum.held")
 			.description("How long vacuum has been held back, or 0 if that is less than five minutes")
 			.baseUnit("seconds"), registry);
-		this.unsuccessful = new Gauge(MultiGauge.builder("workhorse.recurring.unsuccessful")
+		this.recurringUnsuccessfulAge = new Gauge(MultiGauge.builder("workhorse.recurring.unsuccessful")
 			.description("How long a recurring job has had no success, or 0 if that is less than an hour")
 			.baseUnit("seconds"), registry);
 		this.freeSlots = new Gauge(MultiGauge.builder("workhorse.slots.free")
@@ -132,33 +132,33 @@ final class JobGauges {
 		for (Count store : stores) {
 			JobStatistics statistics = store.statistics();
 			statistics.jobs()
-				.forEach((count) -> counts.merge(queue(store, count.queue()).and("state", count.state().label()),
+				.forEach((count) -> counts.merge(queueTags(store, count.queue()).and("state", count.state().label()),
 						(double) count.jobs(), Double::sum));
 			statistics.oldestReady()
-				.forEach((queue, since) -> ages.merge(queue(store, queue),
+				.forEach((queue, since) -> ages.merge(queueTags(store, queue),
 						Math.max(0, Duration.between(since, statistics.takenAt()).toMillis()) / 1000.0, Math::max));
 			statistics.keys()
 				.forEach((mode, count) -> modes.merge(store.tags().and("mode", mode), (double) count, Double::sum));
 			statistics.deadLetters()
-				.forEach((type) -> deadLetters.merge(queue(store, type.queue()).and("type", type.type()),
+				.forEach((type) -> deadLetters.merge(queueTags(store, type.queue()).and("type", type.type()),
 						(double) type.jobs(), Double::sum));
 			store.retrying()
 				.forEach((type, jobs) -> retrying.merge(store.tags().and("type", type), (double) jobs, Double::sum));
 			nodes.merge(store.tags(), (double) statistics.nodes(), Math::max);
-			capped(statistics.jobs(), store.deadLettersCapped())
+			cappedFlags(statistics.jobs(), store.deadLettersCapped())
 				.forEach((tags, flag) -> flags.merge(tags, flag, Math::max));
 		}
 		Map<Tags, Double> slots = new HashMap<>();
 		freeSlots.forEach((queue, free) -> slots.put(Tags.of("queue", queue), (double) free));
 		this.updatedAt = System.nanoTime();
 		this.jobs.update(counts);
-		this.oldest.update(ages);
+		this.oldestReadyAge.update(ages);
 		this.keys.update(modes);
 		this.deadLetters.update(deadLetters);
 		this.retrying.update(retrying);
 		this.nodes.update(nodes);
 		this.freeSlots.update(slots);
-		this.capped.update(flags);
+		this.countsCapped.update(flags);
 		updateIssues(stores);
 	}
 
@@ -173,7 +173,7 @@ final class JobGauges {
 						1.0, Double::sum);
 			}
 			store.details(UnhandledType.class)
-				.forEach((type) -> types.merge(queue(store, type.queue()).and("type", type.type()),
+				.forEach((type) -> types.merge(queueTags(store, type.queue()).and("type", type.type()),
 						(double) type.jobs(), Double::sum));
 			vacuumBlockedFor.putIfAbsent(store.tags(), 0.0);
 			store.details(VacuumBlocker.class)
@@ -194,12 +194,12 @@ final class JobGauges {
 			for (RecurringJob job : store.details(RecurringJob.class)) {
 				Instant since = job.unsuccessfulSince();
 				if (since != null && since.isBefore(store.now().minus(MIN_TIME_WITHOUT_SUCCESS))) {
-					ages.merge(queue(store, job.queue()).and("type", job.type()),
+					ages.merge(queueTags(store, job.queue()).and("type", job.type()),
 							(double) Duration.between(since, store.now()).toSeconds(), Math::max);
 				}
 			}
 		}
-		this.unsuccessful.update(ages);
+		this.recurringUnsuccessfulAge.update(ages);
 	}
 
 	private void updatePauses(List<Count> stores) {
@@ -207,7 +207,7 @@ final class JobGauges {
 		Map<Tags, Double> until = new HashMap<>();
 		for (Count store : stores) {
 			for (QueuePause pause : store.details(QueuePause.class)) {
-				Tags queue = queue(store, pause.queue());
+				Tags queue = queueTags(store, pause.queue());
 				paused.put(queue.and("source", pause.source()), 1.0);
 				Instant next = (pause.until() != null) ? pause.until() : pause.nextProbeAt();
 				until.merge(queue, (next != null) ? next.toEpochMilli() / 1000.0 : 0, Math::max);
@@ -217,7 +217,7 @@ final class JobGauges {
 		this.pausedUntil.update(until);
 	}
 
-	private static Map<Tags, Double> capped(List<QueueCount> counts, boolean deadLetters) {
+	private static Map<Tags, Double> cappedFlags(List<QueueCount> counts, boolean deadLetters) {
 		boolean jobs = !CappedStates.of(counts).isEmpty()
 				|| counts.stream().anyMatch((count) -> count.jobs() >= Jobs.COUNT_LIMIT);
 		long ready = counts.stream()
@@ -231,7 +231,7 @@ final class JobGauges {
 		return flags;
 	}
 
-	private Tags queue(Count store, String name) {
+	private Tags queueTags(Count store, String name) {
 		return store.tags().and("queue", this.queues.tag(name));
 	}
 

@@ -37,7 +37,7 @@ final class WorkhorseMetrics implements WorkhorseListener {
 
 	private final TagNames events = new TagNames();
 
-	private final Map<Tags, AtomicInteger> overdue = new ConcurrentHashMap<>();
+	private final Map<Tags, AtomicInteger> timedOutHandlerCounts = new ConcurrentHashMap<>();
 
 	WorkhorseMetrics(MeterRegistry registry) {
 		this.registry = registry;
@@ -198,18 +198,18 @@ final class WorkhorseMetrics implements WorkhorseListener {
 
 	@Override
 	public void onTimeout(UUID jobId, String queue, String type) {
-		overdue(queue, type).incrementAndGet();
+		timedOutHandlerCount(queue, type).incrementAndGet();
 	}
 
 	@Override
 	public void onLateReturn(UUID jobId, String queue, String type, Duration late) {
-		overdue(queue, type).decrementAndGet();
+		timedOutHandlerCount(queue, type).decrementAndGet();
 		timer("workhorse.handler.late", "How long after its timeout a handler returned", "queue", queue, "type", type)
 			.record(late);
 	}
 
-	private AtomicInteger overdue(String queue, String type) {
-		return this.overdue.computeIfAbsent(Tags.of("queue", queue, "type", type), (tags) -> {
+	private AtomicInteger timedOutHandlerCount(String queue, String type) {
+		return this.timedOutHandlerCounts.computeIfAbsent(Tags.of("queue", queue, "type", type), (tags) -> {
 			AtomicInteger handlers = new AtomicInteger();
 			Gauge.builder("workhorse.handlers.overdue", handlers, AtomicInteger::get)
 				.description("Handlers still running after their timeout")

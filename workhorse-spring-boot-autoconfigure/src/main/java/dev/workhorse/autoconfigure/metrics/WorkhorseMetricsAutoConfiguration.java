@@ -56,8 +56,8 @@ public final class WorkhorseMetricsAutoConfiguration {
 	static class ActiveTimersConfiguration {
 
 		@Bean
-		ActiveTimers workhorseActiveTimers(MeterRegistry registry) {
-			return new ActiveTimers(registry);
+		LongTaskTimerHandler workhorseActiveTimers(MeterRegistry registry) {
+			return new LongTaskTimerHandler(registry);
 		}
 
 	}

@@ -8,9 +8,9 @@ import org.springframework.web.bind.ServletRequestBindingException;
  */
 final class IdempotencyKeyException extends ServletRequestBindingException {
 
-	private final Problem problem;
+	private final IdempotencyKeyProblem problem;
 
-	IdempotencyKeyException(Problem problem) {
+	IdempotencyKeyException(IdempotencyKeyProblem problem) {
 		super(problem.title());
 		this.problem = problem;
 	}

@@ -19,21 +19,21 @@ final class IdempotencyKeyHeader {
 	 * Matches the content of a quoted string: printable ASCII, in which quotes and
 	 * backslashes are escaped with a backslash.
 	 */
-	private static final String TEXT = "(?:[ !#-\\[\\]-~]|\\\\[\"\\\\])*+";
+	private static final String QUOTED_CONTENT = "(?:[ !#-\\[\\]-~]|\\\\[\"\\\\])*+";
 
 	/**
 	 * Matches a parameter after the key, such as {@code ;a=1}. The IETF draft defines no
 	 * parameters, and unknown ones must be ignored.
 	 */
-	private static final String PARAMETER = "; *+[a-z*][a-z0-9_.*-]*+(?:=(?:%?\"" + TEXT + "\"|[!#-+\\--:<-~]++))?+";
+	private static final String PARAMETER = "; *+[a-z*][a-z0-9_.*-]*+(?:=(?:%?\"" + QUOTED_CONTENT + "\"|[!#-+\\--:<-~]++))?+";
 
-	private static final Pattern QUOTED = Pattern.compile("\"(" + TEXT + ")\"(?:" + PARAMETER + ")*+");
+	private static final Pattern QUOTED_KEY = Pattern.compile("\"(" + QUOTED_CONTENT + ")\"(?:" + PARAMETER + ")*+");
 
 	/**
 	 * Matches an unquoted key. It cannot contain a comma, which would join two headers,
 	 * or a semicolon, which would begin a parameter.
 	 */
-	private static final Pattern BARE = Pattern.compile("[!#-+\\--:<-~]+");
+	private static final Pattern UNQUOTED_KEY = Pattern.compile("[!#-+\\--:<-~]+");
 
 	private IdempotencyKeyHeader() {
 	}
@@ -45,15 +45,15 @@ final class IdempotencyKeyHeader {
 	 */
 	static Idempotency read(List<String> values) throws IdempotencyKeyException {
 		if (values.isEmpty()) {
-			throw new IdempotencyKeyException(Problem.MISSING);
+			throw new IdempotencyKeyException(IdempotencyKeyProblem.MISSING);
 		}
 		String value = (values.size() == 1) ? values.get(0).strip() : "";
-		Matcher quoted = QUOTED.matcher(value);
+		Matcher quoted = QUOTED_KEY.matcher(value);
 		try {
 			if (quoted.matches()) {
 				return Idempotency.key(quoted.group(1).replaceAll("\\\\(.)", "$1"));
 			}
-			if (BARE.matcher(value).matches()) {
+			if (UNQUOTED_KEY.matcher(value).matches()) {
 				return Idempotency.key(value);
 			}
 		}
@@ -61,7 +61,7 @@ final class IdempotencyKeyHeader {
 			// The key is empty, blank or too long, which is reported below as a malformed
 			// header.
 		}
-		throw new IdempotencyKeyException(Problem.MALFORMED);
+		throw new IdempotencyKeyException(IdempotencyKeyProblem.MALFORMED);
 	}
 
 }

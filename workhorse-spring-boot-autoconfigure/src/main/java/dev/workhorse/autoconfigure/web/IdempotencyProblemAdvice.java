@@ -41,36 +41,36 @@ final class IdempotencyProblemAdvice {
 
 	private static final String RETRY_AFTER_SECONDS = "1";
 
-	private final Set<String> routes = ConcurrentHashMap.newKeySet();
+	private final Set<String> loggedRoutes = ConcurrentHashMap.newKeySet();
 
 	@ExceptionHandler
-	ResponseEntity<ProblemDetail> unusable(IdempotencyKeyException ex, HttpServletRequest request) {
-		return answer(request, ex.getBody(), new HttpHeaders());
+	ResponseEntity<ProblemDetail> handleUnusableKey(IdempotencyKeyException ex, HttpServletRequest request) {
+		return problemResponse(request, ex.getBody(), new HttpHeaders());
 	}
 
 	@ExceptionHandler
-	ResponseEntity<ProblemDetail> reused(EnqueueIdempotencyConflictException ex, HttpServletRequest request,
+	ResponseEntity<ProblemDetail> handleReusedKey(EnqueueIdempotencyConflictException ex, HttpServletRequest request,
 			@RequestAttribute(name = IdempotencyArgumentResolver.KEY, required = false) @Nullable Idempotency key) {
 		if (key == null || !key.key().preview().equals(ex.keyPreview())) {
 			throw ex;
 		}
 		logger.debug("Refused a request with 422: {}", ex.getMessage());
 		// The key was reused with a different request. Log at INFO rather than WARN, because that may be the client's mistake and not the application's.
-		if (ex.advice() != null && this.routes.add(ex.scope())) {
+		if (ex.advice() != null && this.loggedRoutes.add(ex.scope())) {
 			logger.info("Refused a request to {} with 422. {} (logged once for the route)",
 					PrintableText.of(ex.scope()), ex.advice());
 		}
-		return answer(request, Problem.REUSED.detail(), new HttpHeaders());
+		return problemResponse(request, IdempotencyKeyProblem.REUSED.detail(), new HttpHeaders());
 	}
 
 	@ExceptionHandler
-	ResponseEntity<ProblemDetail> busy(EnqueueKeyBusyException ex, HttpServletRequest request,
+	ResponseEntity<ProblemDetail> handleBusyKey(EnqueueKeyBusyException ex, HttpServletRequest request,
 			@RequestAttribute(name = IdempotencyArgumentResolver.KEY, required = false) @Nullable Idempotency key) {
 		if (key == null) {
 			throw ex;
 		}
 		logger.info("Refused a request with 409: {}", ex.getMessage());
-		return repeatLater(request);
+		return retryLaterResponse(request);
 	}
 
 	/**
@@ -79,23 +79,23 @@ final class IdempotencyProblemAdvice {
 	 * this way.
 	 */
 	@ExceptionHandler
-	ResponseEntity<ProblemDetail> raced(ConcurrencyFailureException ex, HttpServletRequest request,
+	ResponseEntity<ProblemDetail> handleSerializationFailure(ConcurrencyFailureException ex, HttpServletRequest request,
 			@RequestAttribute(name = IdempotencyArgumentResolver.KEY, required = false) @Nullable Idempotency key) {
 		if (key == null || !(ex.getRootCause() instanceof SQLException cause)
 				|| !SERIALIZATION_FAILURE.equals(cause.getSQLState())) {
 			throw ex;
 		}
 		logger.debug("Refused a request with 409 after a serialization failure: {}", key);
-		return repeatLater(request);
+		return retryLaterResponse(request);
 	}
 
-	private static ResponseEntity<ProblemDetail> repeatLater(HttpServletRequest request) {
+	private static ResponseEntity<ProblemDetail> retryLaterResponse(HttpServletRequest request) {
 		HttpHeaders headers = new HttpHeaders();
 		headers.set(HttpHeaders.RETRY_AFTER, RETRY_AFTER_SECONDS);
-		return answer(request, Problem.BUSY.detail(), headers);
+		return problemResponse(request, IdempotencyKeyProblem.BUSY.detail(), headers);
 	}
 
-	private static ResponseEntity<ProblemDetail> answer(HttpServletRequest request, ProblemDetail problem,
+	private static ResponseEntity<ProblemDetail> problemResponse(HttpServletRequest request, ProblemDetail problem,
 			HttpHeaders headers) {
 		try {
 			// Set "instance" explicitly, so that clients get it on every Spring version.

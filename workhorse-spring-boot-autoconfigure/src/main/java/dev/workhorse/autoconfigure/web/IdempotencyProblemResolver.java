@@ -20,7 +20,7 @@ import org.springframework.web.servlet.mvc.method.annotation.ServletInvocableHan
  */
 final class IdempotencyProblemResolver extends ExceptionHandlerExceptionResolver {
 
-	private final ExceptionHandlerMethodResolver answers = new ExceptionHandlerMethodResolver(
+	private final ExceptionHandlerMethodResolver adviceMethods = new ExceptionHandlerMethodResolver(
 			IdempotencyProblemAdvice.class);
 
 	private final IdempotencyProblemAdvice advice;
@@ -53,7 +53,7 @@ final class IdempotencyProblemResolver extends ExceptionHandlerExceptionResolver
 	@Override
 	protected @Nullable ServletInvocableHandlerMethod getExceptionHandlerMethod(@Nullable HandlerMethod controller,
 			Exception exception, ServletWebRequest request) {
-		Method answer = this.answers.resolveMethod(exception);
+		Method answer = this.adviceMethods.resolveMethod(exception);
 		if (answer == null) {
 			return null;
 		}

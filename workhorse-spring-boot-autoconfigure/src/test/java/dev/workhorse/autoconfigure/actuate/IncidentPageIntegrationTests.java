@@ -20,7 +20,7 @@ import dev.workhorse.Idempotency;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.autoconfigure.internal.endpoint.TestRoutes;
-import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
+import dev.workhorse.autoconfigure.internal.endpoint.route.ValueMasker;
 import dev.workhorse.handler.EventMatch;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
@@ -261,7 +261,7 @@ class IncidentPageIntegrationTests {
 			.awaitText("Waiting for the event order.paid with /customer = \"lovelace\". It times out at");
 		assertThat(masked(job)).doesNotContain("lovelace");
 		SanitizingFunction customers = SanitizingFunction.sanitizeValue().ifKeyEquals("payload.customer");
-		assertThat(get("diagnoses/" + job, new Values(List.of(customers), true))).contains("/customer")
+		assertThat(get("diagnoses/" + job, new ValueMasker(List.of(customers), true))).contains("/customer")
 			.doesNotContain("lovelace");
 	}
 
@@ -291,7 +291,7 @@ class IncidentPageIntegrationTests {
 				"InvalidRowException: No price");
 		assertThat(browser.run("document.documentElement.scrollHeight").asInt()).isLessThan(2_000);
 		assertThat(masked(parent)).hasSizeLessThan(10_000);
-		assertThat(get("jobs/" + parent, new Values(List.of(), true)))
+		assertThat(get("jobs/" + parent, new ValueMasker(List.of(), true)))
 			.contains("\"stepsCapped\":true", "\"timelineCapped\":true")
 			.hasSizeLessThan(400_000);
 		page.inspect("parent");
@@ -388,10 +388,10 @@ class IncidentPageIntegrationTests {
 	}
 
 	private String masked(UUID job) {
-		return get("diagnoses/" + job, new Values(List.of(), false));
+		return get("diagnoses/" + job, new ValueMasker(List.of(), false));
 	}
 
-	private static String get(String path, Values values) {
+	private static String get(String path, ValueMasker values) {
 		return new JsonMapper().writeValueAsString(TestRoutes.get(page.bean(Workhorse.class), values, path));
 	}
 

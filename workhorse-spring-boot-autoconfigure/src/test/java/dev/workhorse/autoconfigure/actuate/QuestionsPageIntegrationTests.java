@@ -13,7 +13,7 @@ import javax.sql.DataSource;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.internal.endpoint.TestRoutes;
-import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
+import dev.workhorse.autoconfigure.internal.endpoint.route.ValueMasker;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.KeepLog;
@@ -104,7 +104,7 @@ class QuestionsPageIntegrationTests {
 	void thoseWhoMayNotSeeValuesGetNoLinesAndNoSearchInErrors() {
 		UUID job = await(JobState.FAILED, this.queue.enqueue("crm.sync", "Down"));
 		Workhorse workhorse = page.bean(Workhorse.class);
-		Values hidden = new Values(List.of(), false);
+		ValueMasker hidden = new ValueMasker(List.of(), false);
 		assertThat(new JsonMapper().valueToTree(TestRoutes.get(workhorse, hidden, "diagnoses/" + job)).at("/log/lines"))
 			.hasToString("[\"******\"]");
 		assertThatExceptionOfType(InvalidEndpointRequestException.class)

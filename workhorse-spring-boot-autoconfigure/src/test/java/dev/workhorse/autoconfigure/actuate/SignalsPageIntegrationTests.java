@@ -27,7 +27,7 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.workhorse.Queue;
-import dev.workhorse.autoconfigure.internal.handler.AnswerValidator;
+import dev.workhorse.autoconfigure.internal.handler.SignalPayloadValidator;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Jobs;
@@ -82,7 +82,7 @@ class SignalsPageIntegrationTests {
 				.disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS,
 						SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
 				.build()))
-			.answerValidator(new AnswerValidator(page.context().getAutowireCapableBeanFactory()))
+			.answerValidator(new SignalPayloadValidator(page.context().getAutowireCapableBeanFactory()))
 			.handler(HandlerDefinition.of("refund", Object.class,
 					(refund, job) -> job.awaitSignal("review", Review.class, DAYS).toString()))
 			.handler(HandlerDefinition.of("expense.approve", Object.class,

@@ -44,7 +44,7 @@ class IdempotencyKeyHeaderTests {
 
 	private static void assertMalformed(List<String> values) {
 		assertThatExceptionOfType(IdempotencyKeyException.class).isThrownBy(() -> IdempotencyKeyHeader.read(values))
-			.satisfies((ex) -> assertThat(ex.getBody()).isEqualTo(Problem.MALFORMED.detail()));
+			.satisfies((ex) -> assertThat(ex.getBody()).isEqualTo(IdempotencyKeyProblem.MALFORMED.detail()));
 	}
 
 }

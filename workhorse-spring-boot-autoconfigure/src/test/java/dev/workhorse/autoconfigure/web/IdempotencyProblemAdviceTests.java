@@ -23,7 +23,7 @@ class IdempotencyProblemAdviceTests {
 
 	private static ProblemDetail problemAt(String path) {
 		return new IdempotencyProblemAdvice()
-			.unusable(new IdempotencyKeyException(Problem.MISSING), new MockHttpServletRequest("POST", path))
+			.handleUnusableKey(new IdempotencyKeyException(IdempotencyKeyProblem.MISSING), new MockHttpServletRequest("POST", path))
 			.getBody();
 	}
 

@@ -48,8 +48,8 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 
 	private static final Logger logger = LoggerFactory.getLogger(PoolWatchdog.class);
 
-	private static final boolean NEEDED = WorkerConnections.HIKARI && Runtime.version().feature() >= 21
-			&& maySpin(hikariVersion());
+	private static final boolean HIKARI_BUG_POSSIBLE = WorkerConnections.HIKARI && Runtime.version().feature() >= 21
+			&& isAffectedHikariVersion(hikariVersion());
 
 	private static final long INTERVAL_MILLIS = 100;
 
@@ -80,7 +80,7 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 
 	// Treat an unknown version as affected: a shaded jar may lack HikariCP's version
 	// file.
-	static boolean maySpin(@Nullable String version) {
+	static boolean isAffectedHikariVersion(@Nullable String version) {
 		return version == null || version.startsWith("7.1.");
 	}
 
@@ -98,7 +98,7 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 
 	@Override
 	public void afterPropertiesSet() {
-		if (NEEDED) {
+		if (HIKARI_BUG_POSSIBLE) {
 			this.thread.start();
 		}
 	}
@@ -116,7 +116,7 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 	 * Watch the pools behind a data source.
 	 */
 	public void watch(@Nullable DataSource dataSource) {
-		if (!NEEDED || dataSource == null) {
+		if (!HIKARI_BUG_POSSIBLE || dataSource == null) {
 			return;
 		}
 		try {

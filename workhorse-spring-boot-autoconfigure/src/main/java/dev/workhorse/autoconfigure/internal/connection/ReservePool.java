@@ -28,12 +28,12 @@ final class ReservePool extends HikariDataSource implements ConnectionReserve {
 	private static final Logger logger = LoggerFactory.getLogger(ReservePool.class);
 
 	/** Two connections, so that an operator can still abort jobs through one while a slow job search occupies the other. */
-	private static final int SIZE = 2;
+	private static final int MAX_CONNECTIONS = 2;
 
 	/** How long an unused connection stays open. This is the shortest idle timeout that HikariCP allows. */
 	private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
-	private static final Set<Class<?>> NEUTRAL_PROXIES = Set.of(LazyConnectionDataSourceProxy.class,
+	private static final Set<Class<?>> PASS_THROUGH_PROXY_TYPES = Set.of(LazyConnectionDataSourceProxy.class,
 			TransactionAwareDataSourceProxy.class);
 
 	private final HikariDataSource application;
@@ -48,14 +48,14 @@ final class ReservePool extends HikariDataSource implements ConnectionReserve {
 	 * the pool would bypass that.
 	 */
 	static @Nullable ReservePool of(@Nullable DataSource application) {
-		if (application instanceof DelegatingDataSource proxy && NEUTRAL_PROXIES.contains(proxy.getClass())) {
+		if (application instanceof DelegatingDataSource proxy && PASS_THROUGH_PROXY_TYPES.contains(proxy.getClass())) {
 			return of(proxy.getTargetDataSource());
 		}
 		if (!(application instanceof HikariDataSource pool) || pool.getClass() != HikariDataSource.class) {
 			return null;
 		}
 		HikariConfig config = WorkerPoolFactory.copy(pool, "workhorse-reserve");
-		config.setMaximumPoolSize(SIZE);
+		config.setMaximumPoolSize(MAX_CONNECTIONS);
 		config.setMinimumIdle(0);
 		config.setIdleTimeout(IDLE_TIMEOUT.toMillis());
 		ReservePool reserve = new ReservePool(pool);

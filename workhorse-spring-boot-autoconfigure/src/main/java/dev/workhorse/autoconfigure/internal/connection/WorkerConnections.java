@@ -21,7 +21,7 @@ public final class WorkerConnections implements SmartLifecycle, AutoCloseable {
 	static final boolean HIKARI = ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource",
 			WorkerConnections.class.getClassLoader());
 
-	private final DataSource shared;
+	private final DataSource applicationDataSource;
 
 	private final @Nullable WorkerDataSource pool;
 
@@ -30,7 +30,7 @@ public final class WorkerConnections implements SmartLifecycle, AutoCloseable {
 	private volatile boolean running;
 
 	private WorkerConnections(DataSource shared, @Nullable WorkerDataSource pool) {
-		this.shared = shared;
+		this.applicationDataSource = shared;
 		this.pool = pool;
 		this.minIdle = (pool != null) ? pool.getMinimumIdle() : 0;
 	}
@@ -51,7 +51,7 @@ public final class WorkerConnections implements SmartLifecycle, AutoCloseable {
 	}
 
 	public DataSource dataSource() {
-		return (this.pool != null) ? this.pool : this.shared;
+		return (this.pool != null) ? this.pool : this.applicationDataSource;
 	}
 
 	@Override

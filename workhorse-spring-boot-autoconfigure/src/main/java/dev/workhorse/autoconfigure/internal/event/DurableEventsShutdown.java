@@ -42,7 +42,7 @@ final class DurableEventsShutdown implements ApplicationListener<ContextClosedEv
 		if (!this.context.equals(event.getApplicationContext()) || !this.events.hasListeners()) {
 			return;
 		}
-		this.events.retainBeans();
+		this.events.cacheRequiredBeans();
 		ConfigurableListableBeanFactory beanFactory = this.context.getBeanFactory();
 		List<String> dataSources = List.of(beanFactory.getBeanNamesForType(DataSource.class, false, false));
 		Set<String> neededByDataSources = new HashSet<>();

@@ -43,7 +43,7 @@ final class EventKeys {
 		this.values = values;
 	}
 
-	void retainBeans() {
+	void cacheRequiredBeans() {
 		this.jobs.obtain();
 		this.codec.obtain();
 	}

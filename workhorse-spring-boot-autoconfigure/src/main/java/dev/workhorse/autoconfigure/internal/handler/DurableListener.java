@@ -53,18 +53,18 @@ public record DurableListener(ResolvableType event, String jobType, String queue
 	}
 
 	private static void check(Method method, Class<?> event, JobHandlerMethod handler) {
-		reject(event == Object.class, handler + " does not say which event it listens for",
+		rejectIf(event == Object.class, handler + " does not say which event it listens for",
 				"add a parameter of the event's class");
-		reject(ApplicationEvent.class.isAssignableFrom(event),
+		rejectIf(ApplicationEvent.class.isAssignableFrom(event),
 				"%s listens for %s, an ApplicationEvent, which cannot be stored".formatted(handler, event.getName()),
 				"publish a plain object such as a record, or use @EventListener");
-		reject(isUnreadable(event),
+		rejectIf(isUnreadable(event),
 				"%s listens for %s, which is abstract, so the event cannot be read back".formatted(handler,
 						event.getName()),
 				"listen for the classes that are published, or annotate the abstract one with @JsonTypeInfo");
-		reject(KotlinFunctions.valueType(method) != void.class, handler + " returns a value, which would be ignored",
+		rejectIf(KotlinFunctions.valueType(method) != void.class, handler + " returns a value, which would be ignored",
 				"publish further events with an ApplicationEventPublisher, and return nothing");
-		reject(AnnotatedElementUtils.hasAnnotation(method, EventListener.class),
+		rejectIf(AnnotatedElementUtils.hasAnnotation(method, EventListener.class),
 				handler + " is an @EventListener, too, and would get each event twice",
 				"remove one of the annotations");
 		// Fails now if the event class has an invalid @JobKey.
@@ -80,7 +80,7 @@ public record DurableListener(ResolvableType event, String jobType, String queue
 		return MergedAnnotations.from(event, SearchStrategy.TYPE_HIERARCHY).isPresent(TYPE_INFO);
 	}
 
-	private static void reject(boolean condition, String description, String action) {
+	private static void rejectIf(boolean condition, String description, String action) {
 		if (condition) {
 			throw new StartupException(description, action, null);
 		}

@@ -24,20 +24,20 @@ final class FailureHandlerMethods {
 
 	static void check(Method method, JobHandlerMethod handler) {
 		if (!handler.isFailureHandler()) {
-			reject(handler.takes(JobFailure.class), handler + " takes a JobFailure, but is not a failure handler",
+			rejectIf(handler.takes(JobFailure.class), handler + " takes a JobFailure, but is not a failure handler",
 					"annotate it with @JobFailureHandler instead, or remove the parameter");
 			return;
 		}
-		reject(handler.takesBatch() || handler.takes(EventMetadata.class) || handler.takes(Occurrence.class),
+		rejectIf(handler.takesBatch() || handler.takes(EventMetadata.class) || handler.takes(Occurrence.class),
 				handler + " takes job items, EventMetadata or an Occurrence, which a failure job does not have",
 				"take only the payload of one job, a JobFailure and a JobContext");
-		reject(MergedAnnotations.from(method).stream(JobHandler.class).count() > 1
+		rejectIf(MergedAnnotations.from(method).stream(JobHandler.class).count() > 1
 				|| !AnnotatedElementUtils.findMergedRepeatableAnnotations(method, Recurring.class).isEmpty(),
 				handler + " is also annotated as a handler, listener or recurring job",
 				"give the failure handler a method of its own");
 	}
 
-	private static void reject(boolean condition, String description, String action) {
+	private static void rejectIf(boolean condition, String description, String action) {
 		if (condition) {
 			throw new StartupException(description, action, null);
 		}

@@ -19,7 +19,7 @@ import org.springframework.util.ClassUtils;
  */
 final class JobHandlerAotProcessor implements BeanRegistrationAotProcessor {
 
-	private final BindingReflectionHintsRegistrar json = new BindingReflectionHintsRegistrar();
+	private final BindingReflectionHintsRegistrar bindingHints = new BindingReflectionHintsRegistrar();
 
 	@Override
 	public @Nullable BeanRegistrationAotContribution processAheadOfTime(RegisteredBean bean) {
@@ -35,8 +35,8 @@ final class JobHandlerAotProcessor implements BeanRegistrationAotProcessor {
 		hints.registerMethod(method, ExecutableMode.INVOKE);
 		Arrays.stream(method.getGenericParameterTypes())
 			.filter((type) -> !JobHandlerSignature.isFromContext(type))
-			.forEach((type) -> this.json.registerReflectionHints(hints, type));
-		this.json.registerReflectionHints(hints, method.getGenericReturnType());
+			.forEach((type) -> this.bindingHints.registerReflectionHints(hints, type));
+		this.bindingHints.registerReflectionHints(hints, method.getGenericReturnType());
 	}
 
 }

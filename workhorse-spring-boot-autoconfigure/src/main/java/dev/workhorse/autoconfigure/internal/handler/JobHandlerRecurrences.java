@@ -21,7 +21,7 @@ import org.springframework.util.StringUtils;
  */
 final class JobHandlerRecurrences {
 
-	private static final String OFF = "-";
+	private static final String DISABLED_SCHEDULE = "-";
 
 	private final AnnotationValues values;
 
@@ -46,7 +46,7 @@ final class JobHandlerRecurrences {
 				throw new StartupException(handler + " requires a payload, but @Recurring provides none",
 						"leave the payload out, or annotate it with @Nullable", null);
 			}
-			if (!timetables.get(0).equals(OFF)) {
+			if (!timetables.get(0).equals(DISABLED_SCHEDULE)) {
 				String name = annotation.name().strip();
 				recurring = recurring.recurring((name.isEmpty()) ? definition.type() : name, recurrence(annotation));
 			}

@@ -56,7 +56,7 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 	private static final String COROUTINES = "kotlinx.coroutines.BuildersKt";
 
 	static JobHandlerSignature of(Method method, Class<?> beanClass, String description) {
-		check(method, description);
+		checkInvocableAsHandler(method, description);
 		checkAsync(method, beanClass, description);
 		List<Class<?>> parameters = List.of(method.getParameterTypes());
 		if (KotlinDetector.isSuspendingFunction(method)) {
@@ -67,11 +67,11 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 		for (int i = 0; i < parameters.size(); i++) {
 			Class<?> parameter = parameters.get(i);
 			if (isFromContext(parameter)) {
-				reject(parameters.indexOf(parameter) < i,
+				rejectIf(parameters.indexOf(parameter) < i,
 						"%s takes the %s twice".formatted(description, parameter.getSimpleName()), "keep one of them");
 				continue;
 			}
-			reject(payloadIndex >= 0, description + " takes more than one payload",
+			rejectIf(payloadIndex >= 0, description + " takes more than one payload",
 					"declare at most one payload, JobContext, EventMetadata, Occurrence and JobFailure; combine several "
 							+ "values in one record");
 			payloadIndex = i;
@@ -88,14 +88,14 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 		return type instanceof Class<?> parameter && CONTEXT_PARAMETERS.containsKey(parameter);
 	}
 
-	private static void check(Method method, String description) {
-		reject(Modifier.isStatic(method.getModifiers()), description + " is static", "make it an instance method");
-		reject(KotlinDetector.isSuspendingFunction(method)
+	private static void checkInvocableAsHandler(Method method, String description) {
+		rejectIf(Modifier.isStatic(method.getModifiers()), description + " is static", "make it an instance method");
+		rejectIf(KotlinDetector.isSuspendingFunction(method)
 				&& !ClassUtils.isPresent(COROUTINES, JobHandlerSignature.class.getClassLoader()),
 				description + " is a suspending function, but Kotlin's coroutines library is missing",
 				"add the dependency org.jetbrains.kotlinx:kotlinx-coroutines-reactor");
 		Class<?> returned = KotlinFunctions.valueType(method);
-		reject(isAsynchronous(returned), description + " returns " + returned.getName() + COMPLETES_TOO_EARLY_MESSAGE,
+		rejectIf(isAsynchronous(returned), description + " returns " + returned.getName() + COMPLETES_TOO_EARLY_MESSAGE,
 				"wait for the work in the method and return its result; a handler may block");
 	}
 
@@ -107,9 +107,9 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 	private static void checkAsync(Method method, Class<?> beanClass, String description) {
 		for (String name : ASYNC_ANNOTATIONS) {
 			String annotation = " @" + ClassUtils.getShortName(name);
-			reject(isAnnotated(method, name), description + " is" + annotation + COMPLETES_TOO_EARLY_MESSAGE,
+			rejectIf(isAnnotated(method, name), description + " is" + annotation + COMPLETES_TOO_EARLY_MESSAGE,
 					"remove the annotation; a handler may block");
-			reject(isAnnotated(beanClass, name),
+			rejectIf(isAnnotated(beanClass, name),
 					description + " belongs to a class that is" + annotation + COMPLETES_TOO_EARLY_MESSAGE,
 					"annotate the other methods of the class instead; a handler may block");
 		}
@@ -139,26 +139,26 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 			return declared;
 		}
 		Type resolved = GenericTypeResolver.resolveType(declared, beanClass);
-		reject(hasVariable(ResolvableType.forType(resolved)),
+		rejectIf(hasTypeVariable(ResolvableType.forType(resolved)),
 				description + " takes a payload of the unresolved generic type " + declared.getTypeName(),
 				"declare a concrete type");
 		return resolved;
 	}
 
-	private static boolean hasVariable(ResolvableType type) {
+	private static boolean hasTypeVariable(ResolvableType type) {
 		return type.getType() instanceof TypeVariable<?>
-				|| Arrays.stream(type.getGenerics()).anyMatch((generic) -> hasVariable(generic))
-				|| (type.isArray() && hasVariable(type.getComponentType()));
+				|| Arrays.stream(type.getGenerics()).anyMatch((generic) -> hasTypeVariable(generic))
+				|| (type.isArray() && hasTypeVariable(type.getComponentType()));
 	}
 
 	static void checkProxy(Method method, Class<?> type, String description) {
 		boolean byClass = SpringProxy.class.isAssignableFrom(type) && method.getDeclaringClass().isAssignableFrom(type);
-		reject(byClass && Modifier.isFinal(method.getModifiers()),
+		rejectIf(byClass && Modifier.isFinal(method.getModifiers()),
 				description + " is final, so the proxy around its bean cannot delegate it",
 				"remove the final modifier");
 	}
 
-	private static void reject(boolean condition, String description, String action) {
+	private static void rejectIf(boolean condition, String description, String action) {
 		if (condition) {
 			throw new StartupException(description, action, null);
 		}

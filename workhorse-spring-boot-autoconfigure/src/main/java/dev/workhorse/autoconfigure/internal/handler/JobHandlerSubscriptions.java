@@ -20,17 +20,17 @@ final class JobHandlerSubscriptions {
 
 	static Subscription[] of(JobHandler annotation, JobHandlerMethod handler, String typeQueue) {
 		if (annotation.event().length == 0) {
-			reject(annotation.filter().length > 0, handler, "has a filter");
-			reject(annotation.payloadFields().length > 0, handler, "names payload fields");
-			reject(StringUtils.hasLength(annotation.eventQueue()), handler, "has an event queue");
-			reject(handler.takes(EventMetadata.class), handler, "takes EventMetadata");
+			rejectIf(annotation.filter().length > 0, handler, "has a filter");
+			rejectIf(annotation.payloadFields().length > 0, handler, "names payload fields");
+			rejectIf(StringUtils.hasLength(annotation.eventQueue()), handler, "has an event queue");
+			rejectIf(handler.takes(EventMetadata.class), handler, "takes EventMetadata");
 		}
 		return Arrays.stream(annotation.event())
 			.map((event) -> subscription(event, annotation, typeQueue))
 			.toArray(Subscription[]::new);
 	}
 
-	private static void reject(boolean condition, JobHandlerMethod handler, String what) {
+	private static void rejectIf(boolean condition, JobHandlerMethod handler, String what) {
 		if (condition) {
 			throw new StartupException("%s %s but subscribes to no event".formatted(handler, what),
 					"name the event in the annotation", null);

@@ -53,7 +53,7 @@ record PayloadValidation(Validator validator, Object[] hints) {
 		if (violations.count() > 0) {
 			int more = violations.count() - violations.listed().size();
 			throw new PermanentFailureException("The payload is not valid: "
-					+ violations.listed().stream().map(PayloadValidation::text).collect(Collectors.joining("; "))
+					+ violations.listed().stream().map(PayloadValidation::describeViolation).collect(Collectors.joining("; "))
 					+ ((more > 0) ? "; and " + more + " more" : ""));
 		}
 	}
@@ -68,7 +68,7 @@ record PayloadValidation(Validator validator, Object[] hints) {
 		}
 	}
 
-	private static String text(Violation violation) {
+	private static String describeViolation(Violation violation) {
 		ObjectError error = violation.error();
 		String subject = (violation.path().isEmpty()) ? "it" : violation.path();
 		return subject + " " + ((error.getDefaultMessage() != null) ? error.getDefaultMessage() : error.getCode());

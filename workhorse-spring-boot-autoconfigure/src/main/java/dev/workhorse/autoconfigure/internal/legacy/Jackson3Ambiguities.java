@@ -42,8 +42,8 @@ public final class Jackson3Ambiguities {
 	private final SetupWarnings warnings = SetupWarnings.shared();
 
 	public JacksonModule module() {
-		return new SimpleModule("workhorse-ambiguities").setSerializerModifier(new Written())
-			.setDeserializerModifier(new Read());
+		return new SimpleModule("workhorse-ambiguities").setSerializerModifier(new SerializerCheck())
+			.setDeserializerModifier(new DeserializerCheck());
 	}
 
 	private void warnOnce(String message) {
@@ -78,7 +78,7 @@ public final class Jackson3Ambiguities {
 	/**
 	 * Whether a class has a collection or map field that belongs to no JSON property. A getter may expose such a field under another name, and Jackson 3 would then leave it empty. Without such a field, a getter that has no matching field returns a computed value, so no data is lost.
 	 */
-	private static boolean hasHiddenContainer(BeanDescription bean) {
+	private static boolean hasUnmappedContainerField(BeanDescription bean) {
 		Set<String> names = new HashSet<>(bean.getIgnoredPropertyNames());
 		bean.findProperties().forEach((property) -> names.add(property.getInternalName()));
 		return StreamSupport.stream(bean.getClassInfo().fields().spliterator(), false)
@@ -90,7 +90,7 @@ public final class Jackson3Ambiguities {
 		return Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
 	}
 
-	private final class Written extends ValueSerializerModifier {
+	private final class SerializerCheck extends ValueSerializerModifier {
 
 		@Override
 		public ValueSerializer<?> modifySerializer(SerializationConfig config, BeanDescription.Supplier bean,
@@ -106,7 +106,7 @@ public final class Jackson3Ambiguities {
 
 	}
 
-	private final class Read extends ValueDeserializerModifier {
+	private final class DeserializerCheck extends ValueDeserializerModifier {
 
 		@Override
 		public List<BeanPropertyDefinition> updateProperties(DeserializationConfig config,
@@ -123,7 +123,7 @@ public final class Jackson3Ambiguities {
 							+ "Jackson 3 from one. Store the month as an int");
 				}
 				if (isFilledThroughGetter(property) && !config.isEnabled(MapperFeature.USE_GETTERS_AS_SETTERS)
-						&& hasHiddenContainer(bean.get())) {
+						&& hasUnmappedContainerField(bean.get())) {
 					warnOnce(place + " is not read, because only Jackson 2 fills a collection through its getter. "
 							+ "Add a setter, or @JsonIgnore if the value is computed");
 				}

@@ -42,7 +42,7 @@ public final class Jackson3Compatibility extends ValueDeserializerModifier {
 	@Override
 	public ValueDeserializer<?> modifyEnumDeserializer(DeserializationConfig config, JavaType type,
 			BeanDescription.Supplier bean, ValueDeserializer<?> deserializer) {
-		return (deserializer instanceof EnumDeserializer) ? new ValueReader(deserializer, constants(config, type))
+		return (deserializer instanceof EnumDeserializer) ? new ValueReader(deserializer, enumConstantRule(config, type))
 				: deserializer;
 	}
 
@@ -59,10 +59,10 @@ public final class Jackson3Compatibility extends ValueDeserializerModifier {
 		if (standard && type.hasRawClass(Locale.class)) {
 			return new KeyReader(keys, this.values::parseLocaleWrittenByJackson2);
 		}
-		return (standard && type.isEnumType()) ? new KeyReader(keys, constants(config, type)) : keys;
+		return (standard && type.isEnumType()) ? new KeyReader(keys, enumConstantRule(config, type)) : keys;
 	}
 
-	private ValueSpellings.Rule constants(DeserializationConfig config, JavaType type) {
+	private ValueSpellings.Rule enumConstantRule(DeserializationConfig config, JavaType type) {
 		AnnotatedClass annotated = config.classIntrospectorInstance().introspectClassAnnotations(type);
 		Enum<?>[] constants = (Enum<?>[]) type.getRawClass().getEnumConstants();
 		return this.values.constants(type.getRawClass(),

@@ -43,10 +43,10 @@ public final class Jackson3FinalFields extends ValueDeserializerModifier {
 
 	private final CodecLog log = new CodecLog();
 
-	private final JsonMapper overwriting;
+	private final JsonMapper finalFieldSettingMapper;
 
 	private Jackson3FinalFields(JsonMapper overwriting) {
-		this.overwriting = overwriting;
+		this.finalFieldSettingMapper = overwriting;
 	}
 
 	/**
@@ -74,9 +74,9 @@ public final class Jackson3FinalFields extends ValueDeserializerModifier {
 		return builder;
 	}
 
-	private @Nullable Object choose(SettableBeanProperty property, @Nullable Object initial, @Nullable Object stored) {
+	private @Nullable Object chooseFieldValue(SettableBeanProperty property, @Nullable Object initial, @Nullable Object stored) {
 		if (ObjectUtils.isEmpty(initial) == ObjectUtils.isEmpty(stored)
-				&& isStoredAs(initial, stored, property.getType())) {
+				&& serializesToStoredValue(initial, stored, property.getType())) {
 			return (isEmptyAndImmutable(initial)) ? stored : initial;
 		}
 		this.log.once("Set the final field {} to its stored value. To keep the constructor's, mark it @JsonIgnore",
@@ -94,7 +94,7 @@ public final class Jackson3FinalFields extends ValueDeserializerModifier {
 		return value != null && IMMUTABLE_COLLECTIONS.contains(value.getClass()) && ObjectUtils.isEmpty(value);
 	}
 
-	private boolean isStoredAs(@Nullable Object initial, @Nullable Object stored, JavaType type) {
+	private boolean serializesToStoredValue(@Nullable Object initial, @Nullable Object stored, JavaType type) {
 		// Return false, so that the stored value replaces the field's initial value, in two cases where equal JSON proves nothing: an application class may deserialize properties that it does not serialize, and a date or time may have been initialized to the current time.
 		if (initial instanceof Date || initial instanceof Calendar || initial instanceof Temporal
 				|| (!type.isContainerType() && !type.isRecordType() && !type.isEnumType()
@@ -102,7 +102,7 @@ public final class Jackson3FinalFields extends ValueDeserializerModifier {
 			return false;
 		}
 		try {
-			Object reread = this.overwriting.readValue(this.overwriting.writeValueAsString(initial), type);
+			Object reread = this.finalFieldSettingMapper.readValue(this.finalFieldSettingMapper.writeValueAsString(initial), type);
 			return tree(reread).equals(Jackson3FinalFields::compare, tree(stored));
 		}
 		catch (RuntimeException ex) {
@@ -111,7 +111,7 @@ public final class Jackson3FinalFields extends ValueDeserializerModifier {
 	}
 
 	private JsonNode tree(@Nullable Object value) {
-		return this.overwriting.valueToTree(value);
+		return this.finalFieldSettingMapper.valueToTree(value);
 	}
 
 	// Compares doubles by numeric value, because PostgreSQL's jsonb returns 2.0E7 as
@@ -137,12 +137,12 @@ public final class Jackson3FinalFields extends ValueDeserializerModifier {
 		public void deserializeAndSet(JsonParser parser, DeserializationContext context, Object bean) {
 			Object initial = getMember().getValue(bean);
 			super.deserializeAndSet(parser, context, bean);
-			super.set(context, bean, choose(this, initial, getMember().getValue(bean)));
+			super.set(context, bean, chooseFieldValue(this, initial, getMember().getValue(bean)));
 		}
 
 		@Override
 		public void set(DeserializationContext context, Object bean, @Nullable Object stored) {
-			super.set(context, bean, choose(this, getMember().getValue(bean), stored));
+			super.set(context, bean, chooseFieldValue(this, getMember().getValue(bean), stored));
 		}
 
 	}

@@ -35,7 +35,7 @@ final class JsonShape {
 
 	private final Set<String> names = new HashSet<>();
 
-	private int blanks;
+	private int blankStringCount;
 
 	JsonShape(String json) {
 		Deque<Long> objects = new ArrayDeque<>();
@@ -46,7 +46,7 @@ final class JsonShape {
 				switch (token) {
 					case START_OBJECT -> objects.push(path);
 					case END_OBJECT -> path = objects.pop();
-					case FIELD_NAME -> path = extend(objects.element(), parser.currentName());
+					case FIELD_NAME -> path = childPathHash(objects.element(), parser.currentName());
 					case VALUE_STRING -> countText(path, parser.getText());
 					case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> count(path, "number");
 					case VALUE_TRUE, VALUE_FALSE -> count(path, "boolean");
@@ -78,7 +78,7 @@ final class JsonShape {
 	// Counts a string value. Blank strings go into a separate total, so that they are never reported as missing: many applications read them as null, which loses no data.
 	private void countText(long path, String text) {
 		if (text.isBlank()) {
-			this.blanks++;
+			this.blankStringCount++;
 		}
 		else {
 			count(path, "text");
@@ -89,7 +89,7 @@ final class JsonShape {
 		this.counts.merge(new PathAndKind(path, kind), 1, Integer::sum);
 	}
 
-	private static long extend(long path, String name) {
+	private static long childPathHash(long path, String name) {
 		return (path + name.hashCode() + 1) * 0x9E3779B97F4A7C15L;
 	}
 
@@ -101,7 +101,7 @@ final class JsonShape {
 	}
 
 	int size() {
-		return this.blanks + this.counts.values().stream().mapToInt(Integer::intValue).sum();
+		return this.blankStringCount + this.counts.values().stream().mapToInt(Integer::intValue).sum();
 	}
 
 	/**

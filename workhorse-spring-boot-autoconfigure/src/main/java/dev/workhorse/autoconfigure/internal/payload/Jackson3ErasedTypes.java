@@ -50,7 +50,7 @@ final class Jackson3ErasedTypes extends ValueSerializerModifier {
 				? new AsPropertyTypeSerializer(typeId.getTypeIdResolver(), null, TypeIds.storedName(name)) : null;
 	}
 
-	private static boolean isErased(@Nullable BeanProperty property) {
+	private static boolean hasErasedType(@Nullable BeanProperty property) {
 		if (property == null || property.getMember() == null) {
 			return true;
 		}
@@ -86,7 +86,7 @@ final class Jackson3ErasedTypes extends ValueSerializerModifier {
 		@Override
 		public ValueSerializer<?> createContextual(SerializationContext context, @Nullable BeanProperty property) {
 			ValueSerializer<?> contextual = this.plain.createContextual(context, property);
-			if (isErased(property) && contextual instanceof BeanSerializerBase bean) {
+			if (hasErasedType(property) && contextual instanceof BeanSerializerBase bean) {
 				return new TypedSerializer(bean, this.type, prefixed(bean, context.findTypeSerializer(this.type)));
 			}
 			return contextual;

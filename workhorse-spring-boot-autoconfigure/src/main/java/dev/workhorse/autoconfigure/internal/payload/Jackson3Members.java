@@ -57,10 +57,10 @@ final class Jackson3Members {
 		ValueInstantiator creators = bean.getValueInstantiator();
 		return (bean instanceof BeanDeserializer || bean instanceof BuilderBasedDeserializer)
 				&& !creators.canCreateUsingDelegate()
-				&& (creators.canCreateUsingDefault() || creators.canCreateFromObjectWith()) && !isOpen(description);
+				&& (creators.canCreateUsingDefault() || creators.canCreateFromObjectWith()) && !acceptsUndeclaredProperties(description);
 	}
 
-	private static boolean isOpen(BeanDescription description) {
+	private static boolean acceptsUndeclaredProperties(BeanDescription description) {
 		return description.findAnySetterAccessor() != null || description.findProperties().stream().anyMatch((each) -> {
 			AnnotatedMember member = each.getPrimaryMember();
 			return member != null && JacksonMembers.ANNOTATIONS_ALLOWING_UNLISTED_MEMBERS.stream().anyMatch(member::hasAnnotation);

@@ -34,11 +34,11 @@ final class Jackson3TypedDates extends SimpleModule {
 
 	@Override
 	public void setupModule(SetupContext context) {
-		context.addDeserializerModifier(new ByType());
-		context.insertAnnotationIntrospector(new ByAnnotation());
+		context.addDeserializerModifier(new DefaultDeserializerWrapper());
+		context.insertAnnotationIntrospector(new AnnotatedDeserializerWrapper());
 	}
 
-	private static final class ByType extends ValueDeserializerModifier {
+	private static final class DefaultDeserializerWrapper extends ValueDeserializerModifier {
 
 		@Override
 		public ValueDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription.Supplier bean,
@@ -54,7 +54,7 @@ final class Jackson3TypedDates extends SimpleModule {
 	 * Wraps deserializers that are named in {@code @JsonDeserialize(using = ...)},
 	 * because Jackson does not pass those to a deserializer modifier.
 	 */
-	private static final class ByAnnotation extends NopAnnotationIntrospector {
+	private static final class AnnotatedDeserializerWrapper extends NopAnnotationIntrospector {
 
 		@Override
 		public @Nullable Object findDeserializer(MapperConfig<?> config, Annotated member) {

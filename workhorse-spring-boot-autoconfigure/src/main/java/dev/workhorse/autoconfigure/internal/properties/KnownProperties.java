@@ -76,7 +76,7 @@ final class KnownProperties {
 			.toList();
 	}
 
-	static boolean isOurs(ConfigurationPropertyName name) {
+	static boolean isWorkhorseProperty(ConfigurationPropertyName name) {
 		return ROOT.isAncestorOf(name) || ENDPOINT.isAncestorOf(name);
 	}
 
@@ -92,7 +92,7 @@ final class KnownProperties {
 	/**
 	 * Suggest the known property that the user most likely meant by an unknown name.
 	 */
-	String nearest(ConfigurationPropertyName name) {
+	String suggestKnownProperty(ConfigurationPropertyName name) {
 		int first = QUEUES.getNumberOfElements();
 		// Spring Boot splits a queue name at dots unless the name is in brackets, so
 		// suggest the form with brackets.

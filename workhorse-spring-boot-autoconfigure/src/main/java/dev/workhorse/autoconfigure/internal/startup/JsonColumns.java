@@ -23,7 +23,7 @@ import org.springframework.util.ClassUtils;
 final class JsonColumns {
 
 	/** The codes of Hibernate's {@code SqlTypes.JSON} and {@code JSON_ARRAY}. */
-	private static final Set<Integer> JSON = Set.of(3001, 3018);
+	private static final Set<Integer> JSON_SQL_TYPE_CODES = Set.of(3001, 3018);
 
 	private JsonColumns() {
 	}
@@ -45,7 +45,7 @@ final class JsonColumns {
 
 	private static boolean isJson(AnnotatedElement attribute) {
 		MergedAnnotation<?> code = MergedAnnotations.from(attribute).get("org.hibernate.annotations.JdbcTypeCode");
-		return code.isPresent() && JSON.contains(code.getInt("value"));
+		return code.isPresent() && JSON_SQL_TYPE_CODES.contains(code.getInt("value"));
 	}
 
 	private static boolean needsJackson3(ResolvableType type, Set<Object> seen) {

@@ -55,7 +55,7 @@ class PoolWatchdogTests {
 
 	@BeforeEach
 	void handOverAConnectionAfterAnInterrupt() {
-		assumeTrue(PoolWatchdog.maySpin(PoolWatchdog.hikariVersion()), "needs HikariCP 7.1");
+		assumeTrue(PoolWatchdog.isAffectedHikariVersion(PoolWatchdog.hikariVersion()), "needs HikariCP 7.1");
 		this.interrupts.interrupt(Thread.currentThread());
 		Thread.interrupted();
 		given(this.counts.getThreadsAwaitingConnection()).willReturn(1);
@@ -100,9 +100,9 @@ class PoolWatchdogTests {
 	@Test
 	void onlyTheVersionThatSpinsIsWatched() {
 		assertThat(PoolWatchdog.hikariVersion()).matches("\\d+\\.\\d+\\.\\d+");
-		assertThat(List.of("6.3.3", "7.0.2", "7.1.0", "7.10.0")).filteredOn(PoolWatchdog::maySpin)
+		assertThat(List.of("6.3.3", "7.0.2", "7.1.0", "7.10.0")).filteredOn(PoolWatchdog::isAffectedHikariVersion)
 			.containsExactly("7.1.0");
-		assertThat(PoolWatchdog.maySpin(null)).isTrue();
+		assertThat(PoolWatchdog.isAffectedHikariVersion(null)).isTrue();
 	}
 
 	@Test

@@ -6,7 +6,7 @@ import java.util.Map;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Call;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteTable;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Router;
-import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
+import dev.workhorse.autoconfigure.internal.endpoint.route.ValueMasker;
 import dev.workhorse.autoconfigure.internal.endpoint.store.OutcomeCounts;
 import dev.workhorse.runtime.Workhorse;
 
@@ -22,20 +22,20 @@ public final class TestRoutes {
 	private TestRoutes() {
 	}
 
-	public static OperationResponseBody get(Workhorse workhorse, Values values, String path) {
+	public static OperationResponseBody get(Workhorse workhorse, ValueMasker values, String path) {
 		return get(workhorse, values, path, Map.of());
 	}
 
-	public static OperationResponseBody get(Workhorse workhorse, Values values, String path,
+	public static OperationResponseBody get(Workhorse workhorse, ValueMasker values, String path,
 			Map<String, Object> query) {
 		return call(workhorse, values, OperationType.READ, path, query);
 	}
 
 	public static OperationResponseBody post(Workhorse workhorse, String path, String action) {
-		return call(workhorse, new Values(List.of(), false), OperationType.WRITE, path, Map.of("action", action));
+		return call(workhorse, new ValueMasker(List.of(), false), OperationType.WRITE, path, Map.of("action", action));
 	}
 
-	private static OperationResponseBody call(Workhorse workhorse, Values values, OperationType type, String path,
+	private static OperationResponseBody call(Workhorse workhorse, ValueMasker values, OperationType type, String path,
 			Map<String, Object> arguments) {
 		RouteTable table = new RoutesConfiguration().workhorseRouteTable(workhorse, workhorse.jobs(),
 				new OutcomeCounts());

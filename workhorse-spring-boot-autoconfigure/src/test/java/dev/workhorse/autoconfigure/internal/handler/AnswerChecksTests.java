@@ -142,7 +142,7 @@ class AnswerChecksTests {
 		});
 		context.refresh();
 		Counts counts = new Counts(Collections.nCopies(10_000, 0));
-		assertThat(new TypedAnswers(codec, new AnswerValidator(context.getBeanFactory()))
+		assertThat(new TypedAnswers(codec, new SignalPayloadValidator(context.getBeanFactory()))
 			.findProblem(codec.write(counts), Counts.class)
 			.text()).contains("'payload.counts[0]' must be greater than 0").endsWith("; and 9990 more");
 		assertThatExceptionOfType(PermanentFailureException.class)
@@ -212,7 +212,7 @@ class AnswerChecksTests {
 	private static Validator beanValidation() {
 		GenericApplicationContext context = new GenericApplicationContext();
 		context.refresh();
-		return new AnswerValidator(context.getBeanFactory());
+		return new SignalPayloadValidator(context.getBeanFactory());
 	}
 
 	record Leave(LocalDate from, LocalDate to) {

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.UUID;
 
 import dev.workhorse.autoconfigure.internal.endpoint.response.BlockedReasons;
-import dev.workhorse.autoconfigure.internal.endpoint.route.Extended;
-import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
+import dev.workhorse.autoconfigure.internal.endpoint.route.ExtendedDescriptor;
+import dev.workhorse.autoconfigure.internal.endpoint.route.ValueMasker;
 import dev.workhorse.operations.ChildJob;
 import dev.workhorse.operations.FailedAttempt;
 import dev.workhorse.operations.JobDetails;
@@ -29,13 +29,13 @@ final class DiagnosisView {
 	private DiagnosisView() {
 	}
 
-	static @Nullable Extended find(Jobs jobs, UUID id, Values values) {
+	static @Nullable ExtendedDescriptor find(Jobs jobs, UUID id, ValueMasker values) {
 		return jobs.find(id)
 			.flatMap((job) -> jobs.diagnose(id).map((diagnosis) -> of(job, diagnosis, jobs, values)))
 			.orElse(null);
 	}
 
-	private static Extended of(JobDetails job, JobDiagnosis diagnosis, Jobs jobs, Values values) {
+	private static ExtendedDescriptor of(JobDetails job, JobDiagnosis diagnosis, Jobs jobs, ValueMasker values) {
 		return JobDescriptors.details(job, diagnosis.steps().items(), diagnosis.timeline().items(), MAX_ERRORS, values)
 			.with("erasure", job.erasure())
 			.with("stepsCapped", diagnosis.steps().capped())
@@ -52,13 +52,13 @@ final class DiagnosisView {
 
 	// All log lines are sanitized under the key "error.log", so a SanitizingFunction that
 	// masks the logs of failed attempts also masks all other job logs.
-	private static List<String> masked(List<String> lines, Values values) {
+	private static List<String> masked(List<String> lines, ValueMasker values) {
 		return lines.stream().map((line) -> String.valueOf(values.text("error.log", line))).toList();
 	}
 
 	private record Log(int attempt, List<String> lines, long droppedLines) {
 
-		static @Nullable Log of(@Nullable JobLog log, Values values) {
+		static @Nullable Log of(@Nullable JobLog log, ValueMasker values) {
 			return (log != null) ? new Log(log.attempt(), masked(log.lines(), values), log.droppedLines()) : null;
 		}
 
@@ -67,7 +67,7 @@ final class DiagnosisView {
 	private record Failure(int attempt, Instant at, @Nullable String node, @Nullable String cause, List<String> log,
 			long droppedLines) {
 
-		static Failure of(FailedAttempt failure, Values values) {
+		static Failure of(FailedAttempt failure, ValueMasker values) {
 			return new Failure(failure.attempt(), failure.at(), failure.node(), failure.cause(),
 					masked(failure.log(), values), failure.droppedLines());
 		}
@@ -87,7 +87,7 @@ final class DiagnosisView {
 	private record Children(Map<String, Long> counts, long retrying, boolean countsCapped, List<Child> items,
 			boolean capped) {
 
-		static Children of(JobDiagnosis diagnosis, Jobs jobs, Values values) {
+		static Children of(JobDiagnosis diagnosis, Jobs jobs, ValueMasker values) {
 			Map<String, Long> counts = new LinkedHashMap<>();
 			diagnosis.childCounts().forEach((state, count) -> counts.put(state.label(), count));
 			long total = counts.values().stream().mapToLong(Long::longValue).sum();
@@ -103,7 +103,7 @@ final class DiagnosisView {
 	private record Child(UUID id, String name, String state, @Nullable String errorType, @Nullable Object errorMessage,
 			List<BlockedReasons.BlockedReason> holds) {
 
-		static Child of(ChildJob child, BlockedReasons reasons, Values values) {
+		static Child of(ChildJob child, BlockedReasons reasons, ValueMasker values) {
 			return new Child(child.id(), child.name(), child.state().label(), child.errorType(),
 					values.text("error.message", child.errorMessage()), reasons.of(child.id()));
 		}

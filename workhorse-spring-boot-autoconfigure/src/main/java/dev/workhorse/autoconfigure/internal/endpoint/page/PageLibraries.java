@@ -54,7 +54,7 @@ public final class PageLibraries {
 				.getProperty("version");
 		}
 		catch (IOException ex) {
-			throw missing(ex);
+			throw missingLibraryException(ex);
 		}
 	}
 
@@ -63,7 +63,7 @@ public final class PageLibraries {
 			return resource(path).getContentAsString(StandardCharsets.UTF_8);
 		}
 		catch (IOException ex) {
-			throw missing(ex);
+			throw missingLibraryException(ex);
 		}
 	}
 
@@ -71,7 +71,7 @@ public final class PageLibraries {
 		return new ClassPathResource(path, PageLibraries.class.getClassLoader());
 	}
 
-	private static UncheckedIOException missing(IOException cause) {
+	private static UncheckedIOException missingLibraryException(IOException cause) {
 		return new UncheckedIOException(
 				"The Workhorse page needs org.webjars.npm:preact 10 and org.mvnpm:htm 3 on the class path", cause);
 	}

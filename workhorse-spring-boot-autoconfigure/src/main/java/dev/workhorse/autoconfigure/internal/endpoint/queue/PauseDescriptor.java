@@ -3,7 +3,7 @@ package dev.workhorse.autoconfigure.internal.endpoint.queue;
 import java.time.Instant;
 import java.util.UUID;
 
-import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
+import dev.workhorse.autoconfigure.internal.endpoint.route.ValueMasker;
 import dev.workhorse.operations.QueueError;
 import dev.workhorse.operations.QueuePause;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record PauseDescriptor(String queue, String source, Instant pausedAt, String by, String reason,
 		@Nullable Instant until, @Nullable Instant nextProbeAt, @Nullable LastError lastError) {
 
-	public static PauseDescriptor of(QueuePause pause, Values values) {
+	public static PauseDescriptor of(QueuePause pause, ValueMasker values) {
 		QueueError error = pause.lastError();
 		return new PauseDescriptor(pause.queue(), pause.source(), pause.pausedAt(), pause.by(), pause.reason(),
 				pause.until(), pause.nextProbeAt(), (error != null) ? LastError.of(error, values) : null);
@@ -43,7 +43,7 @@ public record PauseDescriptor(String queue, String source, Instant pausedAt, Str
 	public record LastError(UUID jobId, String type, boolean deadLetter, Instant at, String errorType,
 			@Nullable String cause, @Nullable Object errorMessage) {
 
-		static LastError of(QueueError error, Values values) {
+		static LastError of(QueueError error, ValueMasker values) {
 			return new LastError(error.jobId(), error.type(), error.isDeadLetter(), error.at(), error.errorType(),
 					error.cause(), values.text("error.message", error.errorMessage()));
 		}

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
+import dev.workhorse.autoconfigure.internal.endpoint.route.ValueMasker;
 import dev.workhorse.operations.JobHold;
 import dev.workhorse.operations.Jobs;
 import org.jspecify.annotations.Nullable;
@@ -19,9 +19,9 @@ public final class BlockedReasons {
 
 	private final Map<UUID, List<JobHold>> byJob;
 
-	private final Values values;
+	private final ValueMasker values;
 
-	private BlockedReasons(Map<UUID, List<JobHold>> byJob, Values values) {
+	private BlockedReasons(Map<UUID, List<JobHold>> byJob, ValueMasker values) {
 		this.byJob = byJob;
 		this.values = values;
 	}
@@ -29,7 +29,7 @@ public final class BlockedReasons {
 	/**
 	 * Read the reasons why up to 1,000 jobs are blocked.
 	 */
-	public static BlockedReasons find(Jobs jobs, Collection<UUID> jobIds, Values values) {
+	public static BlockedReasons find(Jobs jobs, Collection<UUID> jobIds, ValueMasker values) {
 		return new BlockedReasons(jobs.holds(jobIds), values);
 	}
 
@@ -37,7 +37,7 @@ public final class BlockedReasons {
 		return describe(this.byJob.getOrDefault(jobId, List.of()), this.values);
 	}
 
-	public static List<BlockedReason> describe(List<JobHold> reasons, Values values) {
+	public static List<BlockedReason> describe(List<JobHold> reasons, ValueMasker values) {
 		return reasons.stream()
 			.map((reason) -> new BlockedReason(reason.kind(), reason.queue(), reason.name(),
 					values.filter(reason.filter()), values.text("concurrencyKey", reason.concurrencyKey()),

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
+import dev.workhorse.autoconfigure.internal.endpoint.route.ValueMasker;
 import dev.workhorse.operations.SearchHit;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ public final class Previews {
 	private Previews() {
 	}
 
-	public static Map<String, String> of(SearchHit hit, Values values) {
+	public static Map<String, String> of(SearchHit hit, ValueMasker values) {
 		Map<String, String> preview = new LinkedHashMap<>();
 		if (values.areShown()) {
 			addToPreview(preview, "payload", values.json("payload", hit.payload()), hit.matchedBy());
@@ -35,7 +35,7 @@ public final class Previews {
 	 * Return the beginning of the error's message. The whole message is masked first,
 	 * because a sanitizer may not recognize a secret that is cut in two.
 	 */
-	public static @Nullable String errorMessage(SearchHit hit, Values values) {
+	public static @Nullable String errorMessage(SearchHit hit, ValueMasker values) {
 		Object message = (values.areShown()) ? values.text("error.message", hit.errorMessage()) : null;
 		return (message != null) ? shorten(message.toString(), MESSAGE_LENGTH) : null;
 	}

@@ -47,7 +47,7 @@ final class AllStores {
 	 * @param question the query, which returns {@code null} if it finds no match in the current store
 	 * @throws InvalidRequestException if every store that was asked refuses the request
 	 */
-	Answers ask(Supplier<@Nullable Extended> question) {
+	Answers ask(Supplier<@Nullable ExtendedDescriptor> question) {
 		Map<String, Answer<Boolean>> probed = this.probe.answers();
 		Answers answers = new Answers(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
 		InvalidRequestException refusal = null;
@@ -96,7 +96,7 @@ final class AllStores {
 	 * @param searched the names of the stores that answered
 	 * @param unavailable the other stores
 	 */
-	record Answers(List<Extended> items, List<String> searched, List<Unavailable> unavailable) {
+	record Answers(List<ExtendedDescriptor> items, List<String> searched, List<Unavailable> unavailable) {
 
 		private void missed(String store, String problem) {
 			this.unavailable.add(new Unavailable(store, problem));

@@ -28,7 +28,7 @@ import org.springframework.util.StringUtils;
  */
 public record Route(OperationType type, String path, @Nullable String action, List<Parameter<?>> parameters,
 		List<Parameter<?>> ignored, boolean isLenient, boolean isHttpOnly, Handler handler,
-		@Nullable StoreQuestion inEachStore) {
+		@Nullable PerStoreQuery inEachStore) {
 
 	/**
 	 * Declare a {@code GET} route. It accepts {@code after} and {@code size} even if it
@@ -94,13 +94,13 @@ public record Route(OperationType type, String path, @Nullable String action, Li
 	 * implementation must not change jobs or show payloads, because the request names no
 	 * store that the application's access rules could check.
 	 */
-	public interface StoreQuestion {
+	public interface PerStoreQuery {
 
 		/**
 		 * Run the request against one job store, the one that is selected on this thread.
 		 * @return what was found in that store, or {@code null} if it has no match
 		 */
-		@Nullable Extended ask(RouteRequest request);
+		@Nullable ExtendedDescriptor ask(RouteRequest request);
 
 	}
 
@@ -123,7 +123,7 @@ public record Route(OperationType type, String path, @Nullable String action, Li
 
 		private boolean httpOnly;
 
-		private @Nullable StoreQuestion inEachStore;
+		private @Nullable PerStoreQuery inEachStore;
 
 		private Builder(OperationType type, String path, @Nullable String action) {
 			this.type = type;
@@ -168,7 +168,7 @@ public record Route(OperationType type, String path, @Nullable String action, Li
 		 * Let the route accept {@code store=*}, which runs the given query in every job
 		 * store.
 		 */
-		public Builder inEachStore(StoreQuestion question) {
+		public Builder inEachStore(PerStoreQuery question) {
 			this.inEachStore = question;
 			return this;
 		}

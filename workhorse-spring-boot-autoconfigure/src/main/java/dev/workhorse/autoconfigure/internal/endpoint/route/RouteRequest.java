@@ -26,11 +26,11 @@ public final class RouteRequest {
 
 	private final Map<Parameter<?>, Optional<?>> parameters;
 
-	private final Values values;
+	private final ValueMasker values;
 
 	private final List<String> warnings;
 
-	RouteRequest(Route route, Call call, Map<Parameter<?>, Optional<?>> parameters, Values values,
+	RouteRequest(Route route, Call call, Map<Parameter<?>, Optional<?>> parameters, ValueMasker values,
 			List<String> warnings) {
 		this.route = route;
 		this.call = call;
@@ -111,7 +111,7 @@ public final class RouteRequest {
 	/**
 	 * Return the helper that masks the values which the caller may not see.
 	 */
-	public Values values() {
+	public ValueMasker values() {
 		return this.values;
 	}
 

@@ -37,7 +37,7 @@ public record RouteTable(List<Route> routes) {
 	 * @return the route, or {@code null} if its path has none
 	 */
 	@Nullable Route find(Call call) {
-		List<Route> candidates = at(call.type(), call.path())
+		List<Route> candidates = routesMatching(call.type(), call.path())
 			.filter((route) -> !route.isHttpOnly() || call.channel() == Call.Channel.HTTP)
 			.toList();
 		if (candidates.isEmpty()) {
@@ -48,7 +48,7 @@ public record RouteTable(List<Route> routes) {
 			.filter((route) -> route.action() == null || route.action().equals(action))
 			.findFirst()
 			.orElseThrow(() -> Refusal.of(Parameters.ACTION.name(),
-					"must be " + alternatives(candidates.stream().map(Route::action).toList())));
+					"must be " + joinWithOr(candidates.stream().map(Route::action).toList())));
 	}
 
 	/**
@@ -56,18 +56,18 @@ public record RouteTable(List<Route> routes) {
 	 * path.
 	 */
 	public Parameter.Shape shape(List<String> path, String member) {
-		return at(OperationType.WRITE, path).flatMap((route) -> route.parameters().stream())
+		return routesMatching(OperationType.WRITE, path).flatMap((route) -> route.parameters().stream())
 			.filter((parameter) -> parameter.name().equals(member))
 			.map(Parameter::shape)
 			.findFirst()
 			.orElse(Parameter.Shape.SINGLE);
 	}
 
-	private Stream<Route> at(OperationType type, List<String> path) {
+	private Stream<Route> routesMatching(OperationType type, List<String> path) {
 		return this.routes.stream().filter((route) -> route.matches(type, path));
 	}
 
-	private static String alternatives(List<String> words) {
+	private static String joinWithOr(List<String> words) {
 		int last = words.size() - 1;
 		return (last > 0) ? String.join(", ", words.subList(0, last)) + " or " + words.get(last) : words.get(0);
 	}

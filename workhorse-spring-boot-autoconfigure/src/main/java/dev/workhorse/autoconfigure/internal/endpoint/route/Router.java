@@ -35,9 +35,9 @@ public final class Router {
 
 	private final AllStores allStores;
 
-	private final Function<SecurityContext, Values> values;
+	private final Function<SecurityContext, ValueMasker> values;
 
-	public Router(RouteTable table, Workhorse workhorse, Function<SecurityContext, Values> values) {
+	public Router(RouteTable table, Workhorse workhorse, Function<SecurityContext, ValueMasker> values) {
 		this.table = table;
 		this.stores = new StoreSelection(workhorse);
 		this.allStores = new AllStores(workhorse);
@@ -70,14 +70,14 @@ public final class Router {
 
 	private OperationResponseBody routeToAll(Call call) {
 		Route route = this.table.find(call);
-		Route.StoreQuestion question = (route != null) ? route.inEachStore() : null;
+		Route.PerStoreQuery question = (route != null) ? route.inEachStore() : null;
 		if (route == null || question == null) {
 			throw StoreSelection.unknownStore();
 		}
 		// Validate the request up front, so that bad input is refused even if no store
 		// answers.
 		RouteRequest request = read(route, call);
-		Extended answers = new Extended(this.allStores.ask(() -> question.ask(read(route, call))));
+		ExtendedDescriptor answers = new ExtendedDescriptor(this.allStores.ask(() -> question.ask(read(route, call))));
 		// A search looks into payloads only if the caller may see them. Report whether it did, even if no job store found anything, so that the caller can interpret the empty result.
 		boolean searches = route.parameters().stream().anyMatch(Parameter::isFilter);
 		return answers.with("payloadsSearched", (searches) ? request.values().areShown() : null);
@@ -97,7 +97,7 @@ public final class Router {
 			return body;
 		}
 		logger.warn("Request to the workhorse endpoint: {}", String.join("; ", warnings));
-		Extended extended = (body instanceof Record descriptor) ? new Extended(descriptor) : (Extended) body;
+		ExtendedDescriptor extended = (body instanceof Record descriptor) ? new ExtendedDescriptor(descriptor) : (ExtendedDescriptor) body;
 		return extended.with("warnings", warnings);
 	}
 

@@ -20,9 +20,9 @@ final class StoreSelection {
 	private static final String PARAMETER = "store";
 
 	/** The parameter value that selects all stores. No store can have this name. */
-	private static final String ALL = "*";
+	private static final String ALL_STORES = "*";
 
-	private static final List<String> STORES = List.of("stores");
+	private static final List<String> STORE_LIST_PATH = List.of("stores");
 
 	private final Workhorse workhorse;
 
@@ -37,10 +37,10 @@ final class StoreSelection {
 		}
 		String name = call.text(PARAMETER);
 		Call rest = call.without(PARAMETER);
-		if (call.path().equals(STORES) || (call.path().isEmpty() && name == null)) {
-			return route.apply(rest.at(STORES));
+		if (call.path().equals(STORE_LIST_PATH) || (call.path().isEmpty() && name == null)) {
+			return route.apply(rest.at(STORE_LIST_PATH));
 		}
-		if (ALL.equals(name)) {
+		if (ALL_STORES.equals(name)) {
 			return routeToAll.apply(rest);
 		}
 		StoreStatus store = this.workhorse.stores()

@@ -25,7 +25,7 @@ public final class HistoryRoutes {
 	 * Used if a request has no {@code until}. A far future time works, because a report
 	 * never extends beyond the current minute or hour.
 	 */
-	private static final Instant OPEN_END = Instant.parse("9999-12-31T00:00:00Z");
+	private static final Instant FAR_FUTURE = Instant.parse("9999-12-31T00:00:00Z");
 
 	private final Jobs jobs;
 
@@ -48,7 +48,7 @@ public final class HistoryRoutes {
 		if (request.get(LAST) != null) {
 			throw Refusal.of("last", "cannot be combined with from or until");
 		}
-		return this.jobs.history().between(request.require(Parameters.FROM), request.get(Parameters.UNTIL, OPEN_END));
+		return this.jobs.history().between(request.require(Parameters.FROM), request.get(Parameters.UNTIL, FAR_FUTURE));
 	}
 
 }

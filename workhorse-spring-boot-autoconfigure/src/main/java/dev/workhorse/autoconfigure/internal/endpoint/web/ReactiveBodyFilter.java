@@ -49,7 +49,7 @@ final class ReactiveBodyFilter implements WebFilter {
 			.map((element) -> (element instanceof PathSegment segment) ? segment.valueToMatch().replace("/", "%2F")
 					: element.value())
 			.collect(Collectors.joining());
-		if (!this.bodies.covers(path)) {
+		if (!this.bodies.isEndpointPath(path)) {
 			return chain.filter(exchange);
 		}
 		return DataBufferUtils.join(request.getBody(), RequestBodies.MAX_BYTES)
@@ -62,10 +62,10 @@ final class ReactiveBodyFilter implements WebFilter {
 			.onErrorResume(InvalidEndpointRequestException.class,
 					(ex) -> refuse(exchange, Refusal.badRequest(ex)).then(Mono.empty()))
 			.flatMap((body) -> chain.filter(withBody(exchange, body)))
-			.onErrorResume(ResponseStatusException.class, (ex) -> explain(exchange, ex));
+			.onErrorResume(ResponseStatusException.class, (ex) -> writeBadRequestReason(exchange, ex));
 	}
 
-	private static Mono<Void> explain(ServerWebExchange exchange, ResponseStatusException ex) {
+	private static Mono<Void> writeBadRequestReason(ServerWebExchange exchange, ResponseStatusException ex) {
 		String reason = ex.getReason();
 		if (reason == null || !ex.getStatusCode().isSameCodeAs(HttpStatus.BAD_REQUEST)) {
 			return Mono.error(ex);

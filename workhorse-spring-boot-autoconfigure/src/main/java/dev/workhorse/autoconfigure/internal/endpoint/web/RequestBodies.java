@@ -78,7 +78,7 @@ final class RequestBodies {
 		}
 	}
 
-	boolean covers(String path) {
+	boolean isEndpointPath(String path) {
 		return (path + "/").startsWith(this.root.obtain());
 	}
 

@@ -11,7 +11,7 @@ import dev.workhorse.autoconfigure.internal.endpoint.response.Previews;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
-import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
+import dev.workhorse.autoconfigure.internal.endpoint.route.ValueMasker;
 import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.Jobs;
@@ -46,14 +46,14 @@ public final class WorkflowRoutes {
 
 	private Summaries list(RouteRequest request) {
 		Excerpt<WorkflowSummary> found = this.workflows.inProgress(request.size());
-		Map<UUID, SearchHit> hits = hits(found.items().stream().map((workflow) -> workflow.job().id()).toList());
+		Map<UUID, SearchHit> hits = findJobsById(found.items().stream().map((workflow) -> workflow.job().id()).toList());
 		return new Summaries(found.items()
 			.stream()
 			.map((workflow) -> Summary.of(workflow, hits.get(workflow.job().id()), request.values()))
 			.toList(), found.capped());
 	}
 
-	private Map<UUID, SearchHit> hits(List<UUID> ids) {
+	private Map<UUID, SearchHit> findJobsById(List<UUID> ids) {
 		return (ids.isEmpty()) ? Map.of()
 				: this.jobs.search(JobSearch.all().among(ids), null, ids.size())
 					.hits()
@@ -74,7 +74,7 @@ public final class WorkflowRoutes {
 	private record Summary(@Nullable Job job, List<String> tags, Map<String, String> preview, boolean stuck,
 			@Nullable Job awaited) {
 
-		static Summary of(WorkflowSummary workflow, @Nullable SearchHit hit, Values values) {
+		static Summary of(WorkflowSummary workflow, @Nullable SearchHit hit, ValueMasker values) {
 			return new Summary(Job.of(workflow.job(), values), (hit != null) ? hit.tags() : List.of(),
 					(hit != null) ? Previews.of(hit, values) : Map.of(), workflow.isStuck(),
 					Job.of(workflow.awaited(), values));
@@ -88,7 +88,7 @@ public final class WorkflowRoutes {
 	private record Node(int stage, List<Edge> edges, List<Part> parts, @Nullable String type, @Nullable UUID groupId,
 			@Nullable UUID parentId, int steps, boolean hasGivenJob) {
 
-		static Node of(WorkflowGraph.Node node, Values values) {
+		static Node of(WorkflowGraph.Node node, ValueMasker values) {
 			List<Edge> edges = node.edges().stream().map((edge) -> new Edge(edge.from(), edge.kind())).toList();
 			List<Part> parts = node.parts()
 				.stream()
@@ -109,7 +109,7 @@ public final class WorkflowRoutes {
 	private record Job(UUID id, String queue, String type, String state, Instant createdAt,
 			List<BlockedReasons.BlockedReason> holds, @Nullable String errorType, @Nullable Object errorMessage) {
 
-		static @Nullable Job of(@Nullable WorkflowJob job, Values values) {
+		static @Nullable Job of(@Nullable WorkflowJob job, ValueMasker values) {
 			if (job == null) {
 				return null;
 			}

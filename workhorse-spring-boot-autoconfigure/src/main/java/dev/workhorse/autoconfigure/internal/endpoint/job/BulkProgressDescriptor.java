@@ -23,11 +23,11 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param done whether all selected jobs have been processed
  * @param consequences the other jobs that the action will start or end; reported only in the response to the preparation
  */
-public record BulkCount(UUID id, String action, long total, long relatives, long applied, long askedToStop,
+public record BulkProgressDescriptor(UUID id, String action, long total, long relatives, long applied, long askedToStop,
 		long skipped, long ineligible, boolean done, List<Effect> consequences) implements OperationResponseBody {
 
-	public static BulkCount of(BulkProgress progress) {
-		return new BulkCount(progress.id(), progress.kind().label(), progress.total(), progress.relatives(),
+	public static BulkProgressDescriptor of(BulkProgress progress) {
+		return new BulkProgressDescriptor(progress.id(), progress.kind().label(), progress.total(), progress.relatives(),
 				progress.applied(), progress.askedToStop(), progress.skipped(), progress.ineligible(),
 				progress.isDone(), progress.consequences().stream().map(Effect::of).toList());
 	}

@@ -8,7 +8,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param configuredAsStrict whether such a case fails any test; otherwise, it fails only a crash test, and is logged in other tests
  */
-record Differences(boolean configuredAsStrict) {
+record WorkerDifferenceReporter(boolean configuredAsStrict) {
 
 	private static final Logger logger = LoggerFactory.getLogger(JobTester.class);
 

@@ -15,16 +15,16 @@ import org.springframework.core.ResolvableType;
  * Warns about events that a durable listener missed, because they were published before
  * Spring had registered the listener methods.
  */
-final class EarlyEvents implements ApplicationListener<PayloadApplicationEvent<?>> {
+final class MissedEventDetector implements ApplicationListener<PayloadApplicationEvent<?>> {
 
-	private final Set<ResolvableType> types = ConcurrentHashMap.newKeySet();
+	private final Set<ResolvableType> earlyEventTypes = ConcurrentHashMap.newKeySet();
 
-	private volatile boolean connected;
+	private volatile boolean listenersRegistered;
 
 	@Override
 	public void onApplicationEvent(PayloadApplicationEvent<?> event) {
-		if (!this.connected) {
-			this.types.add(event.getResolvableType());
+		if (!this.listenersRegistered) {
+			this.earlyEventTypes.add(event.getResolvableType());
 		}
 	}
 
@@ -34,8 +34,8 @@ final class EarlyEvents implements ApplicationListener<PayloadApplicationEvent<?
 	}
 
 	void report(DurableEvents events) {
-		this.connected = true;
-		for (ResolvableType type : this.types) {
+		this.listenersRegistered = true;
+		for (ResolvableType type : this.earlyEventTypes) {
 			for (DurableListener listener : events.listenersFor(type)) {
 				SetupWarnings.shared()
 					.report(SetupWarning.MISSED_EVENT,

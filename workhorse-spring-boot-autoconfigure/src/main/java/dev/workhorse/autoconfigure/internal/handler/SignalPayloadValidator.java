@@ -16,7 +16,7 @@ import org.springframework.validation.Validator;
  * Validation provider on the class path is used. Both are looked up on first use, because
  * they may depend on beans that enqueue jobs.
  */
-public final class AnswerValidator implements Validator {
+public final class SignalPayloadValidator implements Validator {
 
 	private static final String BEAN_VALIDATION = "org.springframework.validation.beanvalidation.OptionalValidatorFactoryBean";
 
@@ -24,7 +24,7 @@ public final class AnswerValidator implements Validator {
 
 	private final Supplier<Optional<Validator>> defaultValidator;
 
-	public AnswerValidator(AutowireCapableBeanFactory beanFactory) {
+	public SignalPayloadValidator(AutowireCapableBeanFactory beanFactory) {
 		this.applicationValidator = () -> Optional
 			.ofNullable(beanFactory.getBeanProvider(Validator.class).getIfUnique());
 		this.defaultValidator = SingletonSupplier.of(() -> beanValidation(beanFactory));

@@ -21,11 +21,11 @@ import org.springframework.util.ClassUtils;
  * {@code workhorse.advice.hide-waits-from}. The error is thrown only through advice that
  * does not seem to treat it as a failure.
  */
-public final class AdviceKinds {
+public final class AdviceClassifier {
 
-	private static final Logger logger = LoggerFactory.getLogger(AdviceKinds.class);
+	private static final Logger logger = LoggerFactory.getLogger(AdviceClassifier.class);
 
-	private final Map<Object, Boolean> guesses = new ConcurrentHashMap<>();
+	private final Map<Object, Boolean> letsWaitsPassCache = new ConcurrentHashMap<>();
 
 	public boolean letsWaitsPass(Advice advice, String name) {
 		if (advice instanceof AfterReturningAdvice || advice instanceof AbstractCacheInvoker
@@ -34,10 +34,10 @@ public final class AdviceKinds {
 		}
 		Object code = (advice instanceof AbstractAspectJAdvice aspect) ? aspect.getAspectJAdviceMethod()
 				: advice.getClass();
-		return this.guesses.computeIfAbsent(code, (key) -> {
+		return this.letsWaitsPassCache.computeIfAbsent(code, (key) -> {
 			boolean passes = (advice instanceof AbstractAspectJAdvice aspect)
-					? aspect instanceof AspectJAroundAdvice && AdviceCode.letsWaitsPass(aspect.getAspectJAdviceMethod())
-					: AdviceCode.letsWaitsPass(ClassUtils.getUserClass(advice), name);
+					? aspect instanceof AspectJAroundAdvice && AdviceBytecodeAnalyzer.letsWaitsPass(aspect.getAspectJAdviceMethod())
+					: AdviceBytecodeAnalyzer.letsWaitsPass(ClassUtils.getUserClass(advice), name);
 			logger.info("Guessed that the advice {} should see a handler's wait as {}. To decide this yourself, set "
 					+ "workhorse.advice.hide-waits-from", name, (passes) ? "SuspendExecution" : "a return");
 			return passes;

@@ -13,13 +13,13 @@ import io.micrometer.observation.ObservationHandler;
  * Records Micrometer's long task timers for enqueue requests and job attempts. Spring Boot recorded them for
  * all observations up to 4.1, and since 4.2 does so only if a property enables them.
  */
-final class ActiveTimers implements ObservationHandler<Observation.Context> {
+final class LongTaskTimerHandler implements ObservationHandler<Observation.Context> {
 
 	private static final Set<String> NAMES = Set.of("workhorse.request", "workhorse.attempt");
 
 	private final MeterRegistry registry;
 
-	ActiveTimers(MeterRegistry registry) {
+	LongTaskTimerHandler(MeterRegistry registry) {
 		this.registry = registry;
 	}
 
@@ -39,13 +39,13 @@ final class ActiveTimers implements ObservationHandler<Observation.Context> {
 							.stream()
 							.map((value) -> Tag.of(value.getKey(), value.getValue()))
 							.toList());
-			context.put(ActiveTimers.class, timer.start());
+			context.put(LongTaskTimerHandler.class, timer.start());
 		}
 	}
 
 	@Override
 	public void onStop(Observation.Context context) {
-		LongTaskTimer.Sample sample = context.get(ActiveTimers.class);
+		LongTaskTimer.Sample sample = context.get(LongTaskTimerHandler.class);
 		if (sample != null) {
 			sample.stop();
 		}

@@ -24,7 +24,7 @@ import org.springframework.util.StringUtils;
  * Handles the requests of the operator page that cannot be actuator operations: key
  * digests, the CSRF token and the access check.
  */
-public final class PageAnswers {
+public final class PageRequestHandler {
 
 	/** The path at which the operator page requests the digest (shortened hash) of an idempotency key or other job key. */
 	public static final String DIGEST = "digest";
@@ -53,7 +53,7 @@ public final class PageAnswers {
 
 	private final Workhorse workhorse;
 
-	public PageAnswers(Jobs jobs, Workhorse workhorse) {
+	public PageRequestHandler(Jobs jobs, Workhorse workhorse) {
 		this.workhorse = workhorse;
 		this.jobs = jobs;
 	}

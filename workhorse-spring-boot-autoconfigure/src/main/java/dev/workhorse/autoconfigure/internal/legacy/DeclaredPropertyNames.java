@@ -22,13 +22,13 @@ import org.springframework.core.ResolvableType;
 /**
  * Caches the JSON property names that one mapper expects for each class.
  */
-final class DeclaredNames {
+final class DeclaredPropertyNames {
 
 	private final PayloadCodec codec;
 
 	private final Map<Type, Map<String, ResolvableType>> members = new ConcurrentHashMap<>();
 
-	DeclaredNames(PayloadCodec codec) {
+	DeclaredPropertyNames(PayloadCodec codec) {
 		this.codec = codec;
 	}
 

@@ -11,7 +11,7 @@ import org.springframework.http.ProblemDetail;
  * The reasons to refuse a request because of its {@code Idempotency-Key}, and what the
  * client can do.
  */
-enum Problem implements Labeled {
+enum IdempotencyKeyProblem implements Labeled {
 
 	MISSING(HttpStatus.BAD_REQUEST, "Idempotency-Key is missing",
 			"Send an Idempotency-Key header: a new UUID for a new request, the same one when you repeat a request."),
@@ -32,7 +32,7 @@ enum Problem implements Labeled {
 
 	private final String advice;
 
-	Problem(HttpStatus status, String title, String advice) {
+	IdempotencyKeyProblem(HttpStatus status, String title, String advice) {
 		this.status = status;
 		this.title = title;
 		this.advice = advice;

@@ -29,7 +29,7 @@ import org.springframework.context.SmartLifecycle;
  * understand only one of the two forms, so this class keeps the mapper that wrote the
  * latest stored jobs. If the two mappers name properties differently, that mapper is recognized by the stored property names alone. The values prove nothing, because a caller can put any value into a map.
  */
-public final class StoredJsonWriter implements SmartLifecycle {
+public final class WritingMapperSelector implements SmartLifecycle {
 
 	private static final Logger logger = LoggerFactory.getLogger(PayloadCodec.class);
 
@@ -50,7 +50,7 @@ public final class StoredJsonWriter implements SmartLifecycle {
 
 	private volatile boolean running;
 
-	public StoredJsonWriter(@Nullable TwoMappersCodec codec, ObjectProvider<Jobs> jobs,
+	public WritingMapperSelector(@Nullable TwoMappersCodec codec, ObjectProvider<Jobs> jobs,
 			Supplier<Map<String, Type>> payloadTypes) {
 		this.codec = codec;
 		this.jobs = jobs;
@@ -61,14 +61,14 @@ public final class StoredJsonWriter implements SmartLifecycle {
 	public void start() {
 		this.running = true;
 		if (this.codec != null) {
-			choose(this.codec);
+			chooseWritingMapper(this.codec);
 		}
 	}
 
-	private void choose(TwoMappersCodec codec) {
+	private void chooseWritingMapper(TwoMappersCodec codec) {
 		Map<String, Type> payloads = this.payloadTypes.get();
-		boolean namesDiffer = codec.disagreeOn(NamingSample.class)
-				|| payloads.values().stream().anyMatch(codec::disagreeOn);
+		boolean namesDiffer = codec.propertyNamesDiffer(NamingSample.class)
+				|| payloads.values().stream().anyMatch(codec::propertyNamesDiffer);
 		Evidence stored = examineLatestJobs(codec, payloads, namesDiffer);
 		if (stored.writer() == Mapper.JACKSON2) {
 			codec.writeWith(Mapper.JACKSON2);

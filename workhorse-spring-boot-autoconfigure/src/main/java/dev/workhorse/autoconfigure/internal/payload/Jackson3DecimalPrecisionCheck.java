@@ -14,7 +14,7 @@ import tools.jackson.databind.deser.jdk.NumberDeserializers.NumberDeserializer;
  * Passes the decimals that Jackson 3 reads into a {@code Number} to {@link LostDigits},
  * which checks whether precision was lost.
  */
-final class Jackson3Decimals extends ValueDeserializerModifier {
+final class Jackson3DecimalPrecisionCheck extends ValueDeserializerModifier {
 
 	private final LostDigits digits = new LostDigits();
 
@@ -31,7 +31,7 @@ final class Jackson3Decimals extends ValueDeserializerModifier {
 			Object number = super.deserialize(parser, context);
 			if (number instanceof Double read && parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT)
 					&& parser.getStringLength() > LostDigits.SAFE_DIGITS) {
-				Jackson3Decimals.this.digits.check(parser.currentName(), parser.getString(), read);
+				Jackson3DecimalPrecisionCheck.this.digits.check(parser.currentName(), parser.getString(), read);
 			}
 			return number;
 		}

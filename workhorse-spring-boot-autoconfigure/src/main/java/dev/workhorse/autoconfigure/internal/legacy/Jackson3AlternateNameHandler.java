@@ -38,13 +38,13 @@ import org.springframework.util.ReflectionUtils;
  * Lets Jackson 3 read JSON in which Jackson 2 has written property names or enum constants differently than Jackson 3 expects them. Unknown property names are
  * passed to {@link Spellings}, and unknown enum constants to {@link ValueSpellings}.
  */
-public final class Jackson3Spellings extends DeserializationProblemHandler {
+public final class Jackson3AlternateNameHandler extends DeserializationProblemHandler {
 
 	private final Spellings spellings;
 
 	private final ValueSpellings values;
 
-	public Jackson3Spellings(Spellings spellings, ValueSpellings values) {
+	public Jackson3AlternateNameHandler(Spellings spellings, ValueSpellings values) {
 		this.spellings = spellings;
 		this.values = values;
 	}
@@ -53,7 +53,7 @@ public final class Jackson3Spellings extends DeserializationProblemHandler {
 	 * Return a module that makes Jackson report unknown properties to this handler, even
 	 * for classes that are annotated to ignore them.
 	 */
-	public static JacksonModule unknownProperties() {
+	public static JacksonModule unknownPropertyReportingModule() {
 		return new SimpleModule("workhorse-unknown-properties")
 			.setDeserializerModifier(new ValueDeserializerModifier() {
 
@@ -76,7 +76,7 @@ public final class Jackson3Spellings extends DeserializationProblemHandler {
 	 * expects. It is used when the JSON is read a second time, after the first reading
 	 * has found differently spelled names.
 	 */
-	public JacksonModule respeller(BiPredicate<BeanDeserializerBase, BeanDescription> hasFixedMembers) {
+	public JacksonModule propertyRenamingModule(BiPredicate<BeanDeserializerBase, BeanDescription> hasFixedMembers) {
 		return new SimpleModule("workhorse-respeller").setDeserializerModifier(new ValueDeserializerModifier() {
 
 			@Override
@@ -177,7 +177,7 @@ public final class Jackson3Spellings extends DeserializationProblemHandler {
 				members.put(name, context.bufferAsCopyOfValue(parser));
 				name = parser.nextName();
 			}
-			Jackson3Spellings.this.spellings.respell(this.names, members);
+			Jackson3AlternateNameHandler.this.spellings.respell(this.names, members);
 			try (TokenBuffer object = context.bufferForInputBuffering(parser)) {
 				object.writeStartObject();
 				for (Map.Entry<String, TokenBuffer> member : members.entrySet()) {

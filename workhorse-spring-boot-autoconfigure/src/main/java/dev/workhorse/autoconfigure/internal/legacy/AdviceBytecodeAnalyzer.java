@@ -33,7 +33,7 @@ import org.springframework.util.ClassUtils;
  * {@code proceed()}, and looks for catches of {@code Throwable} or {@code Error} on the
  * way.
  */
-final class AdviceCode extends ClassVisitor {
+final class AdviceBytecodeAnalyzer extends ClassVisitor {
 
 	/** The types of join points. They are given by name, because AspectJ is optional. */
 	private static final Set<String> JOIN_POINTS = Set.of("org/aspectj/lang/ProceedingJoinPoint",
@@ -54,13 +54,13 @@ final class AdviceCode extends ClassVisitor {
 
 	private final String name;
 
-	private final Map<String, Body> methods = new HashMap<>();
+	private final Map<String, MethodBody> methods = new HashMap<>();
 
 	private final List<Call> interceptorLambdas = new ArrayList<>();
 
 	private @Nullable String superName;
 
-	private AdviceCode(Class<?> advice, String name) {
+	private AdviceBytecodeAnalyzer(Class<?> advice, String name) {
 		super(SpringAsmInfo.ASM_VERSION);
 		this.advice = advice;
 		this.name = name;
@@ -75,67 +75,67 @@ final class AdviceCode extends ClassVisitor {
 	}
 
 	static boolean letsWaitsPass(Method aspect) {
-		return new AdviceCode(aspect.getDeclaringClass(), Type.getInternalName(aspect.getDeclaringClass()))
+		return new AdviceBytecodeAnalyzer(aspect.getDeclaringClass(), Type.getInternalName(aspect.getDeclaringClass()))
 			.letsWaitsPassIn(aspect.getName() + Type.getMethodDescriptor(aspect));
 	}
 
 	static boolean letsWaitsPass(Class<?> interceptor, String declaringClass) {
-		AdviceCode code = new AdviceCode(interceptor, declaringClass.replace('.', '/'));
+		AdviceBytecodeAnalyzer code = new AdviceBytecodeAnalyzer(interceptor, declaringClass.replace('.', '/'));
 		// A lambda's class does not reveal which lambda of the declaring class it is, so
 		// check all interceptor lambdas of that class.
-		return (ClassUtils.isLambdaClass(interceptor)) ? code.follow(code.interceptorLambdas, Set.of()) == Use.PASSES
+		return (ClassUtils.isLambdaClass(interceptor)) ? code.joinPointUseInCalls(code.interceptorLambdas, Set.of()) == JoinPointUse.PASSES
 				: code.letsWaitsPassIn(INVOKE);
 	}
 
 	private boolean letsWaitsPassIn(String method) {
 		// A class is plain if it calls proceed() itself, hands the join point to no other class or callback, and catches neither Throwable nor Error. For compatibility with earlier releases, this check ignores every catch in a method that has a try-with-resources.
-		boolean classIsPlain = any((body) -> body.proceeds) && !any(
+		boolean classIsPlain = anyMethodMatches((body) -> body.proceeds) && !anyMethodMatches(
 				(body) -> body.passesJoinPointElsewhere() || (body.catchesErrors() && !body.triesWithResources));
-		return classIsPlain || any((body) -> body.usesSuspendExecution)
-				|| (this.methods.containsKey(method) && useIn(method, Set.of()) == Use.PASSES);
+		return classIsPlain || anyMethodMatches((body) -> body.usesSuspendExecution)
+				|| (this.methods.containsKey(method) && joinPointUseInMethod(method, Set.of()) == JoinPointUse.PASSES);
 	}
 
-	private boolean any(Predicate<Body> condition) {
+	private boolean anyMethodMatches(Predicate<MethodBody> condition) {
 		return this.methods.values().stream().anyMatch(condition);
 	}
 
-	private Use follow(List<Call> calls, Set<Call> callers) {
-		Use use = Use.ONLY_READS;
+	private JoinPointUse joinPointUseInCalls(List<Call> calls, Set<Call> callers) {
+		JoinPointUse use = JoinPointUse.ONLY_READS;
 		for (Call call : calls) {
 			Set<Call> path = new HashSet<>(callers);
 			if (path.add(call)) {
-				Use inCall = new AdviceCode(this.advice, call.owner()).useIn(call.method(), path);
+				JoinPointUse inCall = new AdviceBytecodeAnalyzer(this.advice, call.owner()).joinPointUseInMethod(call.method(), path);
 				use = use.or((call.isCallback()) ? inCall.caught() : inCall);
 			}
 		}
 		return use;
 	}
 
-	private Use useIn(String method, Set<Call> path) {
+	private JoinPointUse joinPointUseInMethod(String method, Set<Call> path) {
 		// An object that receives the join point in its constructor may be a callback. Assume that any of its methods is called, and that the unknown caller may catch the SuspendExecution that proceed() throws.
 		if (method.startsWith("<init>")) {
 			return this.methods.values()
 				.stream()
 				.map((body) -> body.use(path))
-				.reduce(Use.ONLY_READS, Use::or)
+				.reduce(JoinPointUse.ONLY_READS, JoinPointUse::or)
 				.caught();
 		}
-		Body body = this.methods.get(method);
+		MethodBody body = this.methods.get(method);
 		if (body != null) {
 			return body.use(path);
 		}
 		if (this.superName != null) {
-			return new AdviceCode(this.advice, this.superName).useIn(method, path);
+			return new AdviceBytecodeAnalyzer(this.advice, this.superName).joinPointUseInMethod(method, path);
 		}
 		// The bytecode of the method that receives the join point is not available. If the method returns Object, assume that it calls proceed(), and that it may catch errors.
-		return (method.endsWith(")Ljava/lang/Object;")) ? Use.MAY_CATCH : Use.ONLY_READS;
+		return (method.endsWith(")Ljava/lang/Object;")) ? JoinPointUse.MAY_CATCH : JoinPointUse.ONLY_READS;
 	}
 
 	@Override
 	public @Nullable MethodVisitor visitMethod(int access, String name, String descriptor, @Nullable String signature,
 			String @Nullable [] exceptions) {
 		return (Modifier.isAbstract(access)) ? null
-				: this.methods.computeIfAbsent(name + descriptor, (key) -> new Body());
+				: this.methods.computeIfAbsent(name + descriptor, (key) -> new MethodBody());
 	}
 
 	private static boolean takesJoinPoint(String descriptor) {
@@ -146,15 +146,15 @@ final class AdviceCode extends ClassVisitor {
 	 * How code uses a join point: it only reads it, proceeds and lets errors pass, or
 	 * proceeds and may catch errors. When code uses it in several ways, the constant that is declared last here applies.
 	 */
-	private enum Use {
+	private enum JoinPointUse {
 
 		ONLY_READS, PASSES, MAY_CATCH;
 
-		Use or(Use other) {
+		JoinPointUse or(JoinPointUse other) {
 			return (compareTo(other) > 0) ? this : other;
 		}
 
-		Use caught() {
+		JoinPointUse caught() {
 			return (this == PASSES) ? MAY_CATCH : this;
 		}
 
@@ -163,7 +163,7 @@ final class AdviceCode extends ClassVisitor {
 	private record Call(String owner, String method, boolean isCallback) {
 	}
 
-	private final class Body extends MethodVisitor {
+	private final class MethodBody extends MethodVisitor {
 
 		private final List<Call> calls = new ArrayList<>();
 
@@ -182,12 +182,12 @@ final class AdviceCode extends ClassVisitor {
 
 		private int generatedCatches;
 
-		Body() {
+		MethodBody() {
 			super(SpringAsmInfo.ASM_VERSION);
 		}
 
-		Use use(Set<Call> path) {
-			Use use = follow(this.calls, path).or((this.proceeds) ? Use.PASSES : Use.ONLY_READS);
+		JoinPointUse use(Set<Call> path) {
+			JoinPointUse use = joinPointUseInCalls(this.calls, path).or((this.proceeds) ? JoinPointUse.PASSES : JoinPointUse.ONLY_READS);
 			return (catchesErrors() && !this.usesSuspendExecution) ? use.caught() : use;
 		}
 
@@ -197,7 +197,7 @@ final class AdviceCode extends ClassVisitor {
 
 		boolean passesJoinPointElsewhere() {
 			return this.calls.stream()
-				.anyMatch((call) -> call.isCallback() || !call.owner().equals(AdviceCode.this.name));
+				.anyMatch((call) -> call.isCallback() || !call.owner().equals(AdviceBytecodeAnalyzer.this.name));
 		}
 
 		@Override
@@ -242,7 +242,7 @@ final class AdviceCode extends ClassVisitor {
 					this.calls.add(new Call(lambda.getOwner(), method, true));
 				}
 				if (INVOKE.equals(name + arguments[0])) {
-					AdviceCode.this.interceptorLambdas.add(new Call(lambda.getOwner(), method, false));
+					AdviceBytecodeAnalyzer.this.interceptorLambdas.add(new Call(lambda.getOwner(), method, false));
 				}
 			}
 		}

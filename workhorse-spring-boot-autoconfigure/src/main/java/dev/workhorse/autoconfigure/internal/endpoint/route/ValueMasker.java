@@ -23,7 +23,7 @@ import org.springframework.boot.actuate.endpoint.SanitizingFunction;
  * application's {@link SanitizingFunction}s, which get the value's path as the key, such
  * as {@code payload.card.number}.
  */
-public final class Values {
+public final class ValueMasker {
 
 	private static final ObjectMapper mapper = JsonMapper
 		.builder(JsonFactory.builder()
@@ -45,7 +45,7 @@ public final class Values {
 
 	private final boolean shown;
 
-	public Values(Iterable<SanitizingFunction> sanitizingFunctions, boolean shown) {
+	public ValueMasker(Iterable<SanitizingFunction> sanitizingFunctions, boolean shown) {
 		this.sanitizer = new Sanitizer(sanitizingFunctions);
 		this.shown = shown;
 	}
