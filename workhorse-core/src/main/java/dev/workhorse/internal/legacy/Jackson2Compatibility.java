@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Jackson2Compatibility extends BeanDeserializerModifier {
 
-	private final ValueSpellings values;
+	private final EnumAndLocaleCorrector values;
 
 	/**
 	 * Whether the application's mapper writes months as names. If it writes numbers, they
@@ -52,7 +52,7 @@ public final class Jackson2Compatibility extends BeanDeserializerModifier {
 	 */
 	private final boolean monthsAreNames;
 
-	public Jackson2Compatibility(ObjectMapper mapper, ValueSpellings values) {
+	public Jackson2Compatibility(ObjectMapper mapper, EnumAndLocaleCorrector values) {
 		this.values = values;
 		this.monthsAreNames = mapper.copy().valueToTree(Month.MARCH).isTextual();
 	}
@@ -80,7 +80,7 @@ public final class Jackson2Compatibility extends BeanDeserializerModifier {
 		return (standard && type.isEnumType()) ? new KeyReader(keys, constants(config, type)) : keys;
 	}
 
-	private ValueSpellings.Rule constants(DeserializationConfig config, JavaType type) {
+	private EnumAndLocaleCorrector.Rule constants(DeserializationConfig config, JavaType type) {
 		AnnotatedClass annotated = config.introspectClassAnnotations(type).getClassInfo();
 		Enum<?>[] constants = (Enum<?>[]) type.getRawClass().getEnumConstants();
 		return this.values.constants(type.getRawClass(),
@@ -171,9 +171,9 @@ public final class Jackson2Compatibility extends BeanDeserializerModifier {
 
 	private static final class ValueReader extends DelegatingDeserializer {
 
-		private final ValueSpellings.Rule rule;
+		private final EnumAndLocaleCorrector.Rule rule;
 
-		ValueReader(JsonDeserializer<?> plain, ValueSpellings.Rule rule) {
+		ValueReader(JsonDeserializer<?> plain, EnumAndLocaleCorrector.Rule rule) {
 			super(plain);
 			this.rule = rule;
 		}
@@ -196,9 +196,9 @@ public final class Jackson2Compatibility extends BeanDeserializerModifier {
 
 		private final KeyDeserializer plain;
 
-		private final ValueSpellings.Rule rule;
+		private final EnumAndLocaleCorrector.Rule rule;
 
-		KeyReader(KeyDeserializer plain, ValueSpellings.Rule rule) {
+		KeyReader(KeyDeserializer plain, EnumAndLocaleCorrector.Rule rule) {
 			this.plain = plain;
 			this.rule = rule;
 		}

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import dev.workhorse.internal.legacy.EnumAndLocaleCorrector;
 import dev.workhorse.internal.legacy.KnownNames;
-import dev.workhorse.internal.legacy.Spellings;
-import dev.workhorse.internal.legacy.ValueSpellings;
+import dev.workhorse.internal.legacy.PropertyNameMatcher;
 import dev.workhorse.internal.setup.SetupWarning;
 import dev.workhorse.internal.setup.SetupWarnings;
 import org.jspecify.annotations.Nullable;
@@ -36,15 +36,15 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Lets Jackson 3 read JSON in which Jackson 2 has written property names or enum constants differently than Jackson 3 expects them. Unknown property names are
- * passed to {@link Spellings}, and unknown enum constants to {@link ValueSpellings}.
+ * passed to {@link PropertyNameMatcher}, and unknown enum constants to {@link EnumAndLocaleCorrector}.
  */
 public final class Jackson3AlternateNameHandler extends DeserializationProblemHandler {
 
-	private final Spellings spellings;
+	private final PropertyNameMatcher spellings;
 
-	private final ValueSpellings values;
+	private final EnumAndLocaleCorrector values;
 
-	public Jackson3AlternateNameHandler(Spellings spellings, ValueSpellings values) {
+	public Jackson3AlternateNameHandler(PropertyNameMatcher spellings, EnumAndLocaleCorrector values) {
 		this.spellings = spellings;
 		this.values = values;
 	}

@@ -4,7 +4,7 @@ import java.time.Month;
 import java.time.Year;
 import java.util.Locale;
 
-import dev.workhorse.internal.legacy.ValueSpellings;
+import dev.workhorse.internal.legacy.EnumAndLocaleCorrector;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -33,9 +33,9 @@ import tools.jackson.databind.ser.std.ToStringSerializer;
  */
 public final class Jackson3Compatibility extends ValueDeserializerModifier {
 
-	private final ValueSpellings values;
+	private final EnumAndLocaleCorrector values;
 
-	public Jackson3Compatibility(ValueSpellings values) {
+	public Jackson3Compatibility(EnumAndLocaleCorrector values) {
 		this.values = values;
 	}
 
@@ -62,7 +62,7 @@ public final class Jackson3Compatibility extends ValueDeserializerModifier {
 		return (standard && type.isEnumType()) ? new KeyReader(keys, enumConstantRule(config, type)) : keys;
 	}
 
-	private ValueSpellings.Rule enumConstantRule(DeserializationConfig config, JavaType type) {
+	private EnumAndLocaleCorrector.Rule enumConstantRule(DeserializationConfig config, JavaType type) {
 		AnnotatedClass annotated = config.classIntrospectorInstance().introspectClassAnnotations(type);
 		Enum<?>[] constants = (Enum<?>[]) type.getRawClass().getEnumConstants();
 		return this.values.constants(type.getRawClass(),
@@ -87,9 +87,9 @@ public final class Jackson3Compatibility extends ValueDeserializerModifier {
 
 	private static final class ValueReader extends DelegatingDeserializer {
 
-		private final ValueSpellings.Rule rule;
+		private final EnumAndLocaleCorrector.Rule rule;
 
-		ValueReader(ValueDeserializer<?> plain, ValueSpellings.Rule rule) {
+		ValueReader(ValueDeserializer<?> plain, EnumAndLocaleCorrector.Rule rule) {
 			super(plain);
 			this.rule = rule;
 		}
@@ -112,9 +112,9 @@ public final class Jackson3Compatibility extends ValueDeserializerModifier {
 
 		private final KeyDeserializer plain;
 
-		private final ValueSpellings.Rule rule;
+		private final EnumAndLocaleCorrector.Rule rule;
 
-		KeyReader(KeyDeserializer plain, ValueSpellings.Rule rule) {
+		KeyReader(KeyDeserializer plain, EnumAndLocaleCorrector.Rule rule) {
 			this.plain = plain;
 			this.rule = rule;
 		}

@@ -27,16 +27,16 @@ import dev.workhorse.payload.internal.Jackson2Members;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adapts Jackson 2 so that it passes unknown property names to {@link Spellings}, and
- * unknown enum constants to {@link ValueSpellings}.
+ * Adapts Jackson 2 so that it passes unknown property names to {@link PropertyNameMatcher}, and
+ * unknown enum constants to {@link EnumAndLocaleCorrector}.
  */
-public final class Jackson2Spellings extends DeserializationProblemHandler {
+public final class Jackson2AlternateNameHandler extends DeserializationProblemHandler {
 
-	private final Spellings spellings;
+	private final PropertyNameMatcher spellings;
 
-	private final ValueSpellings values;
+	private final EnumAndLocaleCorrector values;
 
-	public Jackson2Spellings(Spellings spellings, ValueSpellings values) {
+	public Jackson2AlternateNameHandler(PropertyNameMatcher spellings, EnumAndLocaleCorrector values) {
 		this.spellings = spellings;
 		this.values = values;
 	}
@@ -65,7 +65,7 @@ public final class Jackson2Spellings extends DeserializationProblemHandler {
 	}
 
 	/**
-	 * Return a module that renames stored properties with {@link Spellings#respell}, for
+	 * Return a module that renames stored properties with {@link PropertyNameMatcher#respell}, for
 	 * the mapper that reads the JSON a second time.
 	 */
 	public Module respeller() {
@@ -154,7 +154,7 @@ public final class Jackson2Spellings extends DeserializationProblemHandler {
 				members.put(name, context.bufferAsCopyOfValue(parser));
 				name = parser.nextFieldName();
 			}
-			Jackson2Spellings.this.spellings.respell(this.names, members);
+			Jackson2AlternateNameHandler.this.spellings.respell(this.names, members);
 			try (TokenBuffer object = context.bufferForInputBuffering(parser)) {
 				object.writeStartObject();
 				for (Map.Entry<String, TokenBuffer> member : members.entrySet()) {

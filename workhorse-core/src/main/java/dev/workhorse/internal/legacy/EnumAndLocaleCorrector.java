@@ -18,7 +18,7 @@ import org.springframework.util.StringUtils;
  * write differently. Each rule takes the stored text and the value that the mapper read
  * from it, and returns the corrected value.
  */
-public final class ValueSpellings {
+public final class EnumAndLocaleCorrector {
 
 	private static final Pattern LANGUAGE_TAG_WITH_SCRIPT = Pattern.compile("[a-z]{2,3}-[A-Z][a-z]{3}(-.*)?");
 
