@@ -6,7 +6,8 @@ import java.util.regex.Pattern;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
 
 /**
- * Reads the durations in annotations, retry policies and requests to the endpoint.
+ * Parses durations such as {@code 90d} or {@code P90D} in annotations, retry policies and
+ * requests to Workhorse's Actuator endpoint.
  */
 final class DurationText {
 

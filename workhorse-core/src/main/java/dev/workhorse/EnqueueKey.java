@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param scope the namespace of the key, 1 to 256 UTF-8 bytes
  * @param value the key, 1 to 512 UTF-8 bytes, compared byte for byte
- * @param owner the owner of the key, 1 to 512 UTF-8 bytes, or {@code null} for none;
+ * @param owner the user or tenant that the key belongs to, so that equal keys of
+ * different owners do not collide; 1 to 512 UTF-8 bytes, or {@code null} for none;
  * hashed with the key and never shown
  */
 public record EnqueueKey(String scope, String value, @Nullable String owner) {
@@ -24,7 +25,8 @@ public record EnqueueKey(String scope, String value, @Nullable String owner) {
 	 * Create a key.
 	 * @param scope the namespace of the key
 	 * @param value the key
-	 * @param owner the owner of the key, or {@code null} for none
+	 * @param owner the user or tenant that the key belongs to, so that equal keys of
+	 * different owners do not collide; {@code null} for none
 	 * @throws InvalidRequestException if a part is empty or too long
 	 */
 	public EnqueueKey {
@@ -36,7 +38,7 @@ public record EnqueueKey(String scope, String value, @Nullable String owner) {
 	}
 
 	/**
-	 * Create a key without an owner.
+	 * Create a key that belongs to no particular user or tenant.
 	 * @param scope the namespace of the key
 	 * @param value the key
 	 */

@@ -4,14 +4,16 @@ import java.time.Duration;
 
 /**
  * Thrown when another open transaction holds the key for longer than
- * {@code workhorse.enqueue.key-wait}, or when the calling thread has suspended that
- * transaction. Nothing was enqueued, and the caller's transaction stays usable.
+ * {@code workhorse.enqueue.key-wait}, or at once if the key is held by a transaction that
+ * the calling thread itself has suspended, as with {@code REQUIRES_NEW}. Nothing was
+ * enqueued, and the caller's transaction stays usable.
  */
 public class EnqueueKeyBusyException extends WorkhorseException {
 
 	/**
 	 * Create the exception.
-	 * @param keys the keys, without the raw values
+	 * @param keys a description of the keys for the message, which must not reveal their
+	 * raw values
 	 * @param waited how long the request waited
 	 */
 	public EnqueueKeyBusyException(String keys, Duration waited) {
@@ -27,7 +29,8 @@ public class EnqueueKeyBusyException extends WorkhorseException {
 	/**
 	 * Create the exception for a key that is held by a transaction which the calling
 	 * thread has suspended. The request would otherwise wait forever.
-	 * @param keys the keys, without the raw values
+	 * @param keys a description of the keys for the message, which must not reveal their
+	 * raw values
 	 * @return the exception
 	 */
 	public static EnqueueKeyBusyException suspended(String keys) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param jobId the job that represents the request: the new one, or the one that holds
  * the key
- * @param outcome the decision on the request
+ * @param outcome what happened to the request, such as whether it created a job
  * @param reason why a debounced request was dropped, {@code null} for every outcome but
  * {@link EnqueueOutcome#NON_REPLACEABLE}
  */
@@ -19,7 +19,7 @@ public record EnqueueResult(UUID jobId, EnqueueOutcome outcome, @Nullable NonRep
 	/**
 	 * Create a result without a reason.
 	 * @param jobId the job that represents the request
-	 * @param outcome the decision on the request
+	 * @param outcome what happened to the request, such as whether it created a job
 	 */
 	public EnqueueResult(UUID jobId, EnqueueOutcome outcome) {
 		this(jobId, outcome, null);

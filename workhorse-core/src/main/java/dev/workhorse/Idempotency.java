@@ -53,7 +53,8 @@ public record Idempotency(EnqueueKey key, @Nullable Duration ttl) implements Key
 	/**
 	 * Set the owner, such as a customer, so that keys of different owners never collide.
 	 * Only a hash of the owner and the key is stored.
-	 * @param owner the owner of the key, 1 to 512 UTF-8 bytes; default none
+	 * @param owner identifies the user or tenant that the key belongs to, 1 to 512 UTF-8
+	 * bytes; default none
 	 * @return a copy with the owner
 	 */
 	public Idempotency owner(String owner) {

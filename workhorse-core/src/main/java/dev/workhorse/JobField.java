@@ -24,7 +24,9 @@ public enum JobField {
 	/** How the key is used: for idempotency, debounce or throttle. */
 	MODE("mode"),
 
-	/** The payload of the handler. */
+	/**
+	 * The payload that is passed to the job's handler.
+	 */
 	PAYLOAD("payload"),
 
 	/** The priority; higher ones run first. */
@@ -57,7 +59,10 @@ public enum JobField {
 	/** The jobs that must end first. */
 	AFTER_END("afterEnd"),
 
-	/** The members of a group. */
+	/**
+	 * The member jobs of a group, which is a set of jobs that are enqueued together with
+	 * a callback job.
+	 */
 	MEMBERS("members");
 
 	private final String label;

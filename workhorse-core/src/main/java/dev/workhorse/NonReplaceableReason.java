@@ -5,10 +5,16 @@ package dev.workhorse;
  */
 public enum NonReplaceableReason implements Labeled {
 
-	/** The window is open, but the job has started, waits for a retry or has ended. */
+	/**
+	 * The debounce window is still open, but the existing job has started, waits for a
+	 * retry or has ended.
+	 */
 	NOT_PENDING,
 
-	/** The window is over, and the job is about to start. No second job is created. */
+	/**
+	 * The debounce window is over, and the existing job is about to start. The request is
+	 * dropped, and creates no second job.
+	 */
 	WINDOW_ELAPSED_PENDING,
 
 	/** The key is in use in another {@link KeyMode}, such as idempotency. */

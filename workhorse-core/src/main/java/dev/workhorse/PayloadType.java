@@ -187,8 +187,9 @@ public final class PayloadType {
 			return null;
 		}
 		Idempotency idempotency = Idempotency.key(key).scope(type);
-		// Only a ttl that the class itself declares becomes part of the request; an
-		// inherited ttl acts as a default. Earlier releases ignored an inherited ttl, so
+		// Set the ttl explicitly only if the payload's own class declares it. An
+		// inherited ttl is applied later as a default, which is ignored when repeated
+		// requests are compared. Earlier releases ignored an inherited ttl, so
 		// including it would turn repeats of their requests into conflicts.
 		return (this.ttl != null && this.declaringTypes.contains(this.type)) ? idempotency.ttl(this.ttl) : idempotency;
 	}

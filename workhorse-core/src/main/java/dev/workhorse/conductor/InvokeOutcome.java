@@ -13,17 +13,21 @@ public enum InvokeOutcome implements Labeled {
 	 */
 	CREATED,
 
-	/** The execution that was waiting to run now has the new payload and options. */
+	/**
+	 * The job with this key, which was waiting to run, now has the new payload and
+	 * options.
+	 */
 	UPDATED,
 
 	/**
-	 * The key's previous execution was running or waiting for a retry. That execution has
-	 * now failed as superseded, and a new execution has taken over the key.
+	 * The previous job with this key was running or waiting for a retry. That job has now
+	 * been ended in the state superseded, and a new job has taken over the key.
 	 */
 	SUPERSEDED,
 
 	/**
-	 * The key's execution had already finished. Only its stored payload was changed, and
+	 * The job with this key had already finished. Only its stored payload was changed,
+	 * and
 	 * nothing runs.
 	 */
 	RETAINED,

@@ -1,5 +1,6 @@
 /**
- * Runs the latest request for each key, and emits events.
+ * The {@code Conductor} API, which enqueues jobs so that a newer request replaces an
+ * older one with the same key, and emits events.
  */
 @NullMarked
 package dev.workhorse.conductor;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown to a handler that awaits a child job which did not succeed, or whose result was
- * erased. Every later attempt gets the same exception.
+ * deleted by an erasure of the child's data. Every later attempt gets the same exception.
  * <p>
  * {@code awaitAll} waits for all children, and adds further failures as suppressed
  * exceptions. A child is not stopped when a wait for it times out.
@@ -50,7 +50,7 @@ public class ChildFailedException extends WorkhorseException {
 	 * @param name the name that the parent gave the child
 	 * @param jobId its job
 	 * @param end {@code failed}, {@code cancelled}, {@code purged}, or {@code erased} if
-	 * it succeeded and its result was erased
+	 * it succeeded but its result was deleted by an erasure of its data
 	 * @param errorType the class of the exception that failed it, {@code null} if there
 	 * was none
 	 * @param errorMessage the message of that exception, or why it was cancelled

@@ -10,23 +10,26 @@ import org.jspecify.annotations.Nullable;
  * job ends, so a change affects only jobs that end later. With zero, the next cleanup
  * removes the job.
  *
- * @param succeeded how long succeeded jobs are kept, or {@code null} for the configured
- * default
- * @param failed how long dead letters are kept, or {@code null} for the configured
- * default
- * @param cancelled how long cancelled jobs are kept, or {@code null} for the configured
- * default
+ * @param succeeded how long succeeded jobs are kept, or {@code null} for the configured default
+ * @param failed how long dead letters are kept, or {@code null} for the configured default
+ * @param cancelled how long cancelled jobs are kept, or {@code null} for the configured default
  */
 public record HandlerRetention(@Nullable Duration succeeded, @Nullable Duration failed, @Nullable Duration cancelled) {
 
-	/** The retention configured for all handlers. */
+	/**
+	 * Overrides nothing, so that the configured {@code workhorse.retention} settings
+	 * apply.
+	 */
 	public static final HandlerRetention CONFIGURED = new HandlerRetention(null, null, null);
 
 	/**
 	 * Create a retention.
-	 * @param succeeded how long succeeded jobs are kept, or {@code null}
-	 * @param failed how long dead letters are kept, or {@code null}
-	 * @param cancelled how long cancelled jobs are kept, or {@code null}
+	 * @param succeeded how long succeeded jobs are kept, or {@code null} for the
+	 * configured default
+	 * @param failed how long dead letters are kept, or {@code null} for the configured
+	 * default
+	 * @param cancelled how long cancelled jobs are kept, or {@code null} for the
+	 * configured default
 	 * @throws dev.workhorse.InvalidRequestException if a time is out of bounds
 	 */
 	public HandlerRetention {

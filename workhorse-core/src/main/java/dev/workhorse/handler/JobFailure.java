@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 public interface JobFailure {
 
 	/**
-	 * The job that has failed. {@link JobContext#jobId()} is the id of the failure job.
+	 * The job that has failed. In contrast, {@link JobContext#jobId()} is the id of the
+	 * separate job that runs the failure handler.
 	 * @return the id of the dead letter
 	 */
 	UUID jobId();

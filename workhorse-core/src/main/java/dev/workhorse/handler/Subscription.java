@@ -27,7 +27,9 @@ import dev.workhorse.JobOptions;
  */
 public record Subscription(String event, String queue, Map<String, String> filter, List<String> payloadFields) {
 
-	/** Maximum number of pointers in a filter. */
+	/**
+	 * Maximum number of conditions in a filter, each of which names a JSON pointer.
+	 */
 	public static final int MAX_POINTERS = 8;
 
 	/** Maximum number of payload fields. */
@@ -143,7 +145,7 @@ public record Subscription(String event, String queue, Map<String, String> filte
 			}
 		}
 		catch (JacksonException ex) {
-			// Reported below, together with the pointer.
+			// Fall through to the exception below, which also names the JSON pointer.
 		}
 		throw new InvalidRequestException("filter",
 				"JSON values such as 'EUR' in quotes, 1 or true (at %s)".formatted(pointer), json);

@@ -82,7 +82,7 @@ public final class Children {
 	 * A child to be started.
 	 *
 	 * @param parentId the parent's job
-	 * @param fence the fence of the parent's attempt
+	 * @param fence the fencing token that proves the lease of the parent's attempt
 	 * @param depth how many ancestors the child has
 	 * @param name the name that identifies the child within its parent
 	 * @param type the job type

@@ -9,17 +9,20 @@ import dev.workhorse.observation.RequestOutcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of deciding one request by its key.
+ * The result of one enqueue request: whether it created a job, replaced one, was dropped
+ * or was refused.
  *
  * @param outcome the outcome as {@code Queue} reports it
  * @param jobId the new job, or the existing job that owns the key or the time slot
  * @param dueMillis the time until the new or replaced job is due; {@code null} if there
  * is no new work, if the job waits for another job, or if the job is already claimed
- * @param supersededId the job that this request superseded, {@code null} for none
+ * @param supersededId the older job that was ended because this request took over its
+ * key, {@code null} for none
  * @param reason why a debounced request was dropped, {@code null} if it was not
  * @param payloadDiffers whether the request was dropped although its payload differs from
  * the stored one
- * @param erased whether the request was dropped because an erased job owns its key
+ * @param erased whether the request was dropped because its key belongs to a job whose
+ * data was erased
  * @param refusal why the request is refused, {@code null} if it is not
  */
 record Decision(RequestOutcome outcome, UUID jobId, @Nullable Long dueMillis, @Nullable UUID supersededId,

@@ -20,7 +20,8 @@ import dev.workhorse.payload.PayloadException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates the callback and the members of one group before any SQL runs. If the
+ * Validates a group of jobs before any SQL runs: its members, and the callback job that
+ * runs after them. If the
  * callback has a key, a digest of the members goes into its options, so that the same key
  * with other members is a conflict.
  */
@@ -44,7 +45,8 @@ final class GroupReader {
 	}
 
 	/**
-	 * Validate a group and return its requests: the callback first, then the members.
+	 * Validate a group of jobs and return its requests: first the callback job, which
+	 * runs after all members have ended, then the members.
 	 */
 	List<JobRequest> read(EnqueueRequest callback, List<EnqueueRequest> members) {
 		if (members.size() > Bounds.MAX_MEMBERS) {
@@ -113,8 +115,9 @@ final class GroupReader {
 	}
 
 	/**
-	 * Return whether a member counts for the group's digest. A member does not count if
-	 * it merely repeats an earlier member with the same key.
+	 * Return whether to include a member in the hash of all members, by which a repeated
+	 * group is recognized. A member is left out if it merely repeats an earlier member
+	 * with the same key.
 	 */
 	private boolean isDistinct(String name, JobRequest member) {
 		JobRequest earlier = (member.key() != null) ? this.byKey.putIfAbsent(member.key().digest(), member) : null;

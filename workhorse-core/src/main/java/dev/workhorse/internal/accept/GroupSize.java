@@ -35,16 +35,18 @@ final class GroupSize {
 	}
 
 	/**
-	 * Whether to measure the remaining members now, without keeping their JSON. With many
-	 * two-byte strings, the caller's own copy of the group could fill the heap before the
-	 * limit is reached.
+	 * Whether to check the size of the group's remaining payloads ahead of time, without
+	 * keeping their JSON. This is needed if many payloads take two bytes per character in
+	 * memory: together with the caller's own copy of the group, they could fill the heap
+	 * before the size limit is reached.
 	 */
 	boolean shouldMeasureRest() {
 		return !this.restChecked && this.heapBytes - this.bytes > HeapShare.GROUP_IN_HEAP / 8;
 	}
 
 	/**
-	 * Refuse the group now if its remaining payloads would exceed a bound.
+	 * Add up the sizes of the members that are not read yet, and throw now if the whole
+	 * group would exceed a size limit.
 	 */
 	void checkRest(Stream<String> payloads) {
 		GroupSize whole = new GroupSize();

@@ -51,8 +51,9 @@ final class KeyAdvice {
 	}
 
 	/**
-	 * Warn if a request without a scope has replaced a job of another type that this node
-	 * had accepted.
+	 * Warn if a debounced request has replaced a job of another type, which suggests that
+	 * two job types share a key by accident. Checks only keys in the default scope whose
+	 * earlier request this node has seen.
 	 */
 	void checkScope(JobRequest request, Decision decision) {
 		RequestKey key = request.key();

@@ -8,7 +8,8 @@ import dev.workhorse.internal.job.JobDefinition;
 import dev.workhorse.internal.observation.Listeners;
 
 /**
- * Accepts the jobs for due occurrences of recurring jobs. These jobs need no key: the
+ * Enqueues a job for each occurrence (scheduled run) of a recurring job that is due.
+ * These jobs need no key: the
  * caller has locked the recurring job's row, which prevents a second job for the same
  * occurrence.
  */
@@ -28,7 +29,7 @@ public final class Occurrences {
 	}
 
 	/**
-	 * Accept a job for each occurrence.
+	 * Enqueue a job for each occurrence (scheduled run) of a recurring job.
 	 * @return the job ids, in the order of the occurrences
 	 */
 	public List<UUID> accept(List<OccurrenceRequest> occurrences) {
@@ -39,7 +40,8 @@ public final class Occurrences {
 	}
 
 	/**
-	 * An occurrence that is due.
+	 * A request to enqueue an occurrence (one scheduled run) of a recurring job, because
+	 * it is due.
 	 *
 	 * @param job the job to create
 	 * @param text the occurrence as JSON text

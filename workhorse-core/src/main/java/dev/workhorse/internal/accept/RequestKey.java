@@ -42,8 +42,9 @@ record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, 
 	}
 
 	/**
-	 * Return the scope of a {@code Queue} key. Dedupe keys and time slots have none,
-	 * because they belong to a task and a queue.
+	 * Return the scope (namespace) of an idempotency, throttle or debounce key from the
+	 * {@code Queue} API. Returns {@code null} for the keys of the {@code Conductor} API,
+	 * whose namespace is their job type and queue.
 	 */
 	@Nullable String scope() {
 		boolean scoped = isCompared() || this.mode == RequestMode.DEBOUNCE;
@@ -51,8 +52,8 @@ record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, 
 	}
 
 	/**
-	 * Return the decision for an identical repeat of the request that created the given
-	 * job.
+	 * Return the result for a request that is an exact duplicate of the one that created
+	 * the given job: {@code COALESCED} for a throttle key, otherwise {@code REPLAYED}.
 	 */
 	Decision repeated(UUID jobId) {
 		return new Decision((this.mode == RequestMode.THROTTLE) ? RequestOutcome.COALESCED : RequestOutcome.REPLAYED,
@@ -68,7 +69,8 @@ record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, 
 	 */
 	RequestKey mergedWith(RequestKey earlier) {
 		Timing timing = (this.timing.preserve()) ? earlier.timing : this.timing;
-		// Both requests share one job, so follow up if either request asks for it.
+		// Both requests share one job, so it gets the followUp option (queue behind a
+		// started job of the same key) if either request has that option.
 		return new RequestKey(this.digest, this.mode, this.key, timing, this.followUp || earlier.followUp);
 	}
 

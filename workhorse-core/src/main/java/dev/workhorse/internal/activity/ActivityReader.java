@@ -104,8 +104,9 @@ final class ActivityReader {
 			for (Map.Entry<Long, long[]> wait : this.waits.entrySet()) {
 				seen += wait.getValue()[minute];
 				if (seen > 0 && seen * 100 >= all * 95) {
-					// Older nodes report no longest wait, so use that value only if it
-					// falls into the percentile's bucket.
+					// The longest wait is more precise than the bucket's upper bound. But
+					// older nodes do not report it, so use it only if it falls into the
+					// percentile's bucket.
 					long longest = this.longestWaits[minute];
 					boolean inBucket = longest > 0
 							&& PostgresActivity.bucket(Duration.ofMillis(longest)) == wait.getKey();

@@ -53,10 +53,11 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 	private final Map<Counter, Long> counts = new ConcurrentHashMap<>();
 
 	/**
-	 * Create the loop.
+	 * Create the background loop that stores this node's counts once a minute.
 	 * @param jdbc stores the counts
 	 * @param transaction reads the counts for callers
-	 * @param history is stored whenever the counts are
+	 * @param history keeps further counts for the job history, and is flushed whenever
+	 * this loop stores its own
 	 */
 	public PostgresActivity(SchemaJdbc jdbc, CallerTransaction transaction, HistoryWriter history) {
 		super("activity");

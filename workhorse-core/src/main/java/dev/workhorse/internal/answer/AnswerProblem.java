@@ -16,8 +16,9 @@ public record AnswerProblem(String field, String expected, String found, @Nullab
 	private static final int MAX_NAME_LENGTH = 60;
 
 	/**
-	 * Build the exception for the sender. It may name an unknown member, because the
-	 * sender typed that name.
+	 * Build the exception that tells the sender of the signal what is wrong. Unlike the
+	 * text for the job's timeline, it may quote the name of an unknown JSON member,
+	 * because the sender typed that name.
 	 */
 	public InvalidRequestException refusal() {
 		String name = this.unknownMember;
@@ -29,8 +30,8 @@ public record AnswerProblem(String field, String expected, String found, @Nullab
 	}
 
 	/**
-	 * Return the text for the timeline. The timeline is not masked, so the text contains
-	 * nothing that the sender typed.
+	 * Describe the problem for the job's timeline. Operators see the timeline without
+	 * masking of sensitive data, so the text quotes nothing from the signal's payload.
 	 */
 	String text() {
 		return "'%s' must be %s but was %s".formatted(this.field, this.expected, this.found);

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The reason why a handler discards the payload of a signal.
  *
- * @param text the text for the timeline, which is not masked and so contains nothing that
- * the sender typed
+ * @param text the text for the job's timeline; operators see it without masking of
+ * sensitive data, so it quotes nothing from the payload
  * @param message the message from the application's code, which is masked like an error
  * message
  */

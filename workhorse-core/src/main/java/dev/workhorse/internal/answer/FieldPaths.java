@@ -31,7 +31,8 @@ final class FieldPaths {
 	}
 
 	/**
-	 * Convert a path of JSON names. The result ends before the first name that the class
+	 * Convert a path of JSON member names into the path of a form field. The result ends
+	 * before the first name that the class
 	 * does not declare.
 	 */
 	String ofJson(Class<?> type, String path) {
@@ -39,8 +40,9 @@ final class FieldPaths {
 	}
 
 	/**
-	 * Convert a path of Java properties. Unknown names are kept, because only the map
-	 * keys in such a path come from the sender.
+	 * Convert a validator's path of Java property names into the path of a form field.
+	 * Names that the class does not declare are kept: in such a path only map keys can be
+	 * user input, and those are left out.
 	 */
 	String ofProperty(Class<?> type, String path) {
 		return follow(type, path, PayloadMember::fieldName, true);
@@ -54,8 +56,9 @@ final class FieldPaths {
 			String segment = segments.group();
 			type = (type.toClass() == Optional.class) ? type.getGeneric() : type;
 			if (Map.class.isAssignableFrom(type.toClass())) {
-				// A map key can contain dots and brackets, so the rest of the path cannot
-				// be separated from the key.
+				// End the path with a wildcard. A map key can contain dots and brackets,
+				// so there is no telling where the key ends and the rest of the path
+				// begins.
 				return field + ".*";
 			}
 			if (segments.group(1) != null) {

@@ -40,7 +40,7 @@ enum MemberPresence {
 	UNSPECIFIED;
 
 	/**
-	 * Determine the presence of one member of a class.
+	 * Determine whether one member of a class is required, nullable or has a default.
 	 * @param empty the instance that the codec reads from an empty JSON object,
 	 * {@code null} if that fails
 	 */
@@ -68,8 +68,8 @@ enum MemberPresence {
 		return (empty != null && hasInitialValue(field, empty)) ? DEFAULTED : REQUIRED;
 	}
 
-	// For these types, a handler would mistake a missing value for a real one, such as
-	// false or 0.
+	// Members of these types (primitives, enums and Boolean) are required by default,
+	// because a handler would mistake a missing value for a real one, such as false or 0.
 	private static boolean isChoiceOrPrimitive(Class<?> type) {
 		return type.isPrimitive() || type.isEnum() || type == Boolean.class;
 	}

@@ -43,8 +43,9 @@ final class ScalarSchemas {
 	}
 
 	/**
-	 * Describe a class.
-	 * @return the schema, or {@code null} if the class is not a scalar in its usual form
+	 * Build the JSON Schema of an enum, number, boolean or text class.
+	 * @return the schema, or {@code null} if the class is none of these, or the
+	 * application serializes it in a custom way
 	 */
 	@Nullable ObjectNode describe(Class<?> declared) {
 		Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(declared);

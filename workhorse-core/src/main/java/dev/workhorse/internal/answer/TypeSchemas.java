@@ -52,7 +52,8 @@ final class TypeSchemas {
 	}
 
 	/**
-	 * Describe a class to the greatest depth that stays within the size limit.
+	 * Build the JSON Schema of a class, with as many levels of nested members as fit into
+	 * the limit on the schema's size.
 	 */
 	AnswerSchema describe(Class<?> type) {
 		ObjectNode fitting = any();

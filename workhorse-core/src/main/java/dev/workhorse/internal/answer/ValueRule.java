@@ -13,7 +13,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 /**
  * Checks one JSON value against its schema, without checking its members or elements.
  * Unlike JSON Schema, this accepts scalars that convert without loss, such as
- * {@code "12.50"} for a number, because programs send them.
+ * {@code "12.50"} for a number, because client programs send such values.
  *
  * @param schema the schema of the value
  */

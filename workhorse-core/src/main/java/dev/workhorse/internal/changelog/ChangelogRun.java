@@ -23,7 +23,7 @@ public record ChangelogRun(String path, String sql, Tables tables, BeforeChange 
 	public record Tables(String schema, String log, String lock) {
 
 		/**
-		 * Return Liquibase's usual tables in a schema.
+		 * Return the tables with Liquibase's default names, in the given schema.
 		 */
 		public static Tables in(String schema) {
 			return new Tables(schema, "databasechangelog", "databasechangeloglock");

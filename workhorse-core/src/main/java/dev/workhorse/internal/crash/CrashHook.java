@@ -6,9 +6,10 @@ import dev.workhorse.handler.JobContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a crash test cut off the handlers that a manual node calls on this thread. No
- * result of a crashed call is recorded, and its jobs lose their leases. A worker never
- * looks for a hook.
+ * Lets a test simulate a crash in the middle of a handler, when the test runs jobs
+ * manually on its own thread. No
+ * result of a crashed call is recorded, and its jobs lose their leases. Background
+ * workers ignore this hook.
  */
 public abstract class CrashHook {
 
@@ -33,25 +34,29 @@ public abstract class CrashHook {
 	}
 
 	/**
-	 * Make the call of a handler, with its interceptors and its transaction.
-	 * @param job its job, or the first of its batch
+	 * Run a handler, including its interceptors and its transaction, and possibly
+	 * simulate a crash during the call.
+	 * @param job the handler's job, or the first job of its batch
 	 * @param handler describes the handler, such as its method
-	 * @return whether it has ended without a crash
+	 * @return whether the call ended without a simulated crash
 	 */
 	public abstract boolean survives(JobContext job, String handler, Runnable call);
 
 	/**
-	 * Pass the point at which the work of a step is done, and its value is not stored.
+	 * Called after the code of a checkpoint or effect has run, and before its value is
+	 * stored. A test can simulate a crash here.
 	 */
 	public abstract void afterWork(String step);
 
 	/**
-	 * Pass the point at which the handler has ended, and its result is not stored.
+	 * Called after the handler has ended, and before its result is stored. A test can
+	 * simulate a crash here.
 	 */
 	public abstract void afterHandler();
 
 	/**
-	 * Whether the current call has crashed, and is only unwinding.
+	 * Whether a crash was simulated in the current handler call, whose stack is now
+	 * unwinding.
 	 */
 	public abstract boolean hasCrashed();
 

@@ -1,5 +1,6 @@
 /**
- * The hook through which the test starter crashes the jobs of a manual node.
+ * The hook through which Workhorse's test starter simulates crashes in jobs that a test
+ * runs manually, on its own thread.
  */
 @NullMarked
 package dev.workhorse.internal.crash;

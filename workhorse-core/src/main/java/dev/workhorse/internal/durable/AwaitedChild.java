@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The current state of a child that a handler waits for.
  *
- * @param child the child, whose end is {@code purged} if it was removed
+ * @param child the child's name, id and outcome; the outcome is {@code purged} if the job
+ * was removed
  * @param live whether the child has not ended yet
  * @param result its result as JSON text
  * @param resultBytes the size of its result, even if that was not loaded
@@ -53,8 +54,9 @@ record AwaitedChild(Child child, boolean live, @Nullable String result, long res
 	}
 
 	/**
-	 * Create the wait for children that have not ended. If the parent has waited for all
-	 * of them before, the earlier timeout still applies.
+	 * Build the request that suspends a parent until the given unfinished children have
+	 * ended. If the parent has already waited for every one of them, the timeout of that
+	 * earlier wait applies instead of the given one.
 	 */
 	static WaitRequest request(List<AwaitedChild> live, @Nullable Duration timeout, @Nullable Duration recheck) {
 		Instant earliest = live.stream()

@@ -18,7 +18,10 @@ import dev.workhorse.handler.PermanentFailureException;
  */
 record BlockedChild(String name, String queue, UUID keyOwnerId, boolean keyOwnerWaits) {
 
-	/** When to check again whether the key owner has begun to wait. */
+	/**
+	 * How long to wait before checking again whether the ancestor that holds the child's
+	 * concurrency key now waits for the child, which would be a deadlock.
+	 */
 	static final Duration RECHECK = Duration.ofSeconds(10);
 
 	static BlockedChild read(ResultSet row, int index) throws SQLException {

@@ -11,8 +11,9 @@ import dev.workhorse.internal.sql.SqlStatement;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Cancels the children of jobs that were cancelled or superseded, and the children of
- * those. Never waits for a locked row: another node, or a later call, cancels the rest.
+ * Cancels the children of jobs that were cancelled or superseded (replaced by a newer
+ * request with the same key), and their further descendants. Never waits for a locked
+ * row: another node, or a later call, cancels the rest.
  */
 public final class CancelChildren {
 
@@ -27,13 +28,15 @@ public final class CancelChildren {
 	}
 
 	/**
-	 * Cancel the children that are to be cancelled with their parents.
+	 * Cancel those children of the given jobs that were started with {@code
+	 * cancelWithParent()}, and likewise their descendants.
 	 * @param jdbc takes part in the transaction that ended the parents
 	 * @param parents the jobs that were cancelled or superseded
 	 */
 	public static void of(SchemaJdbc jdbc, Collection<UUID> parents) {
 		Collection<UUID> level = parents;
-		// a running child ends its own children when it ends as cancelled
+		// Cancel one generation at a time. A running child is only asked to cancel and is
+		// not returned here, so its own children are cancelled after it has ended.
 		while (!level.isEmpty()) {
 			level = jdbc.query(CANCEL_CHILDREN, new MapSqlParameterSource("ids", SqlArrays.uuid(level)),
 					(row, index) -> row.getObject("job_id", UUID.class));

@@ -19,11 +19,15 @@ public final class FailedWaits {
 
 	private final List<Failure> failures = new ArrayList<>();
 
-	/** How many of the failures were followed by another step. */
+	/**
+	 * How many of the first entries in {@link #failures} the handler has continued past,
+	 * by reaching a further step.
+	 */
 	private int passed;
 
 	/**
-	 * Note an exception that is about to be thrown to the handler.
+	 * Record that a wait has timed out or found a failed child, and return the exception
+	 * for the caller to throw to the handler.
 	 */
 	synchronized <X extends RuntimeException> X add(StepKind kind, List<String> steps, X exception) {
 		this.failures.add(new Failure(kind, steps, exception));
@@ -31,15 +35,17 @@ public final class FailedWaits {
 	}
 
 	/**
-	 * Note that the handler reached a step other than a wait for children.
+	 * Record that the handler has continued past all waits that have failed so far.
+	 * Called when it reaches any step except a wait for child jobs.
 	 */
 	synchronized void moveOn() {
 		this.passed = this.failures.size();
 	}
 
 	/**
-	 * Add the members to an attempt's stored error that the SQL functions
-	 * {@code wait_was_caught}, {@code fatal_children} and {@code failed_at_child} read.
+	 * Add to the JSON of an attempt's error which failed waits the handler caught, and
+	 * which child jobs made it fail. The SQL functions {@code wait_was_caught}, {@code
+	 * fatal_children} and {@code failed_at_child} read these JSON members.
 	 * @param error the exception that ended the attempt
 	 * @param stored the JSON of the error, to which the members are added
 	 */

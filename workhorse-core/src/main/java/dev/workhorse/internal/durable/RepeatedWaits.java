@@ -10,8 +10,9 @@ import dev.workhorse.handler.StepMismatchException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops a loop that uses one name for all its waits. Only the first of them waits, so the
- * loop would spin. Some repeats are legitimate: a retry inside the handler passes its
+ * Detects a handler that sleeps or waits in a loop under the same step name. Only the
+ * first call with a name really waits, and later ones return at once, so the loop would
+ * spin. Some repeats are legitimate: a retry inside the handler passes its
  * sleeps again, a loop with a new step in each round makes progress, and a handler may
  * ask for the same event wherever it needs the payload.
  */
@@ -27,7 +28,10 @@ final class RepeatedWaits {
 
 	private final Map<String, Integer> passes = new HashMap<>();
 
-	/** The steps that the handler has reached since it first repeated a wait. */
+	/**
+	 * The names of the steps that the handler has reached since it first came to the same
+	 * finished wait twice. {@code null} until that happens.
+	 */
 	private @Nullable Set<String> reached;
 
 	RepeatedWaits(UUID jobId) {
@@ -35,7 +39,8 @@ final class RepeatedWaits {
 	}
 
 	/**
-	 * Note that the handler reaches a step of any kind.
+	 * Record that the handler has reached a step. A new step name shows that a loop makes
+	 * progress, so it resets the counts of repeated waits.
 	 */
 	void reach(String name) {
 		if (this.reached != null && this.reached.add(name)) {
@@ -44,7 +49,8 @@ final class RepeatedWaits {
 	}
 
 	/**
-	 * Note that the handler passes a wait that is over.
+	 * Count that the handler has reached a sleep or event wait that has already ended,
+	 * and throw if it has reached the same one too often.
 	 */
 	void pass(Step wait) {
 		int count = this.passes.merge(wait.name(), 1, Integer::sum);

@@ -1,4 +1,4 @@
--- Decides enqueue requests whose key an existing job already has. That job is the key's owner ("holder"). Depending on
+-- Handles enqueue requests whose key an existing job already has. That job is the key's owner ("holder"). Depending on
 -- the key's mode, a request is dropped as a duplicate, replaces the owner's content, or gets a new job that takes the
 -- key over. No two requests may have the same key. The parts in decide-held/ form one statement, so no lock is held
 -- across a round trip.
@@ -6,7 +6,7 @@
 -- the request with the owner's. The outcome is null if the key is free after all, or if the owner is locked or has just
 -- changed. All jobs of a batch join their queues with the same timestamp.
 -- Locks: the owners' job rows, then their job_run rows. Skips locked ones; lock-and-decide-held.sql waits for them
--- instead. Superseding a running job waits up to :max_wait while that job stores a step. A request that is only a
--- duplicate locks and writes nothing.
+-- instead. Ending a running job in favour of a newer request (superseding it) waits up to :max_wait while that job
+-- stores a step. A request that is only a duplicate locks and writes nothing.
 -- Indexes: job_key_hash_uq, job_pk, job_run_pk, job_outcome_pk.
 \ir decide-held/decide.part.sql

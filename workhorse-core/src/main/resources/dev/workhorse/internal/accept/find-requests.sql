@@ -1,6 +1,6 @@
 -- Reads the stored requests of the given jobs, so that a repeated request with the same key can be compared with them
 -- field by field. older is true if an earlier release of Workhorse stored the key. erased is true if the job's data was
--- erased, so that nothing is left to compare.
+-- blanked by an erasure of personal data, so that nothing is left to compare.
 -- Locks: none.
 -- Index: job_pk.
 select

@@ -1,6 +1,6 @@
 -- Adds one node's counts of requests and attempts to the per-minute totals of all nodes. Nodes store their counts just
--- after a minute ends, so the statement uses the minute of 30 seconds ago. For the kind :maximum_kind, it keeps the
--- greater value instead of the sum.
+-- after a minute ends, so the statement uses the minute of 30 seconds ago. For the counter named :maximum_kind (the
+-- longest queue wait), it keeps the greater value instead of the sum.
 -- Locks: the rows of that minute, in index order.
 -- Index: activity_pk.
 insert into workhorse.activity as activity (minute, queue, kind, count)

@@ -1,8 +1,8 @@
--- Cancels the children of the given cancelled or superseded jobs, if they have cancel_with_parent set. A running child
--- gets a cancellation request, and any other child ends at once. Returns the children that ended, so that the caller
--- can cancel their children next.
+-- Cancels the children of the given jobs, which were cancelled or superseded (replaced by a newer request). Only
+-- children with cancel_with_parent set are cancelled. A running child gets a cancellation request, and any other child
+-- ends at once. Returns the children that ended, so that the caller can cancel their children next.
 -- Locks: the children's job_run rows, in the order of their ids. Skips rows that are locked or have just changed, and
--- inserts a follow_up row for their parents, so that they are tried again later.
+-- records their parents in follow_up, a table of deferred work, so that those children are tried again later.
 -- Indexes: job_child_uq, job_run_pk.
 with moment as materialized (
   select workhorse.clock() as at

@@ -1,6 +1,6 @@
--- Finds the ended jobs whose children must now be cancelled. Deletes up to :max_rows follow_up rows of the kind
--- 'cancel-children' whose job has ended, and returns the jobs among them that were cancelled, superseded or purged. The
--- children of jobs that succeeded or failed are not cancelled.
+-- Finds the ended jobs whose children must now be cancelled. Deletes up to :max_rows rows of follow_up (a table of
+-- deferred work) of the kind 'cancel-children' whose job has ended, and returns the jobs among them that were
+-- cancelled, purged or superseded by a newer request. The children of jobs that succeeded or failed are not cancelled.
 -- Locks: the follow_up rows; skips locked ones.
 -- Indexes: follow_up_pk, job_run_pk, job_outcome_pk.
 with taken as materialized (

@@ -1,6 +1,7 @@
--- Periodically confirms a node's event subscription. If the stored subscription equals this node's declaration, its
--- lease (declared_until) is extended. If it differs and :restoring is true, it is overwritten, but only once the nodes
--- that declared the stored version are gone. A subscription that an operator has ended stays ended.
+-- Renews or restores one event subscription of a node, which runs this statement periodically. If the stored
+-- subscription equals this node's declaration, its lease (declared_until) is extended. If it differs and :restoring is
+-- true, it is overwritten, but only once the nodes that declared the stored version are gone. A subscription that an
+-- operator has ended stays ended.
 -- Nodes of schema version 4 or earlier do not extend the lease. So a differing subscription is also kept while a worker
 -- of another release is live that has started since the last change, because that worker must have declared the stored
 -- version.

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Sends the statements of a distributed store as function calls, and those of any other
- * store unchanged. The kind of store is detected at the first statement, because a store
- * can be used before its node starts.
+ * Turns SQL statements into function calls if Citus distributes the job store's schema,
+ * and otherwise leaves them unchanged. Distribution is detected at the first statement,
+ * because a job store can be used before its node starts.
  */
 final class FunctionForm implements StatementForm {
 
@@ -32,8 +32,8 @@ final class FunctionForm implements StatementForm {
 		if (form == null) {
 			SchemaFunctions functions = new SchemaFunctions(jdbc, this.schema);
 			if (functions.isEmpty()) {
-				// The store does not exist yet and may still be created as distributed,
-				// so do not cache this decision.
+				// The job store's schema does not exist yet and may still be created as a
+				// distributed one, so check again at the next statement.
 				return statement.inSchema(this.schema);
 			}
 			form = Distribution.isDistributed(jdbc, this.schema) ? calls(functions.writers())
@@ -48,7 +48,8 @@ final class FunctionForm implements StatementForm {
 		return (statement, jdbc) -> {
 			SqlStatement call = calls.get(statement);
 			if (call == null) {
-				// Not computeIfAbsent, because describing the statement may wait for a
+				// Not computeIfAbsent, because asking PostgreSQL for the statement's
+				// types may wait for a
 				// connection and must not hold the map's lock.
 				call = StatementFunction.of(statement, jdbc, this.schema)
 					.call(this.schema, writers.matcher(statement.text()).find());

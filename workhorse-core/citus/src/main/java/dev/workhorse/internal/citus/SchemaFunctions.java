@@ -14,7 +14,8 @@ import dev.workhorse.internal.sql.SqlText;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Reads the functions that migrations have created in a store, and finds out which of
+ * Reads the functions that migrations have created in a job store's schema, and finds out
+ * which of
  * them call which.
  */
 final class SchemaFunctions {
@@ -24,8 +25,8 @@ final class SchemaFunctions {
 	/**
 	 * Matches SQL that writes or locks, and so must not run on a shard that is being
 	 * moved. Changing a setting does not count, because reads do that in read-only
-	 * transactions. Neither does a session-level lock, which {@code end_transactions}
-	 * only uses to probe an advisory-lock tag.
+	 * transactions. Neither does a session-level advisory lock, which the SQL function
+	 * {@code end_transactions} takes only to test whether another session holds it.
 	 */
 	private static final String WRITES = "\\b(insert|update|delete|merge|share|pg_\\w*advisory_xact_\\w+)\\b";
 

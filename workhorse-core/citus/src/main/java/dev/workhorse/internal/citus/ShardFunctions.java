@@ -17,9 +17,9 @@ final class ShardFunctions {
 	}
 
 	/**
-	 * Generate a copy of a stored function that uses the shard tables. The copy's name
-	 * has no version, so a migration takes effect on running nodes as it does without
-	 * Citus.
+	 * Generate a copy of a stored function that uses the shard tables. The copy keeps its
+	 * name across releases, so running nodes use the new code as soon as a migration
+	 * replaces it, as they do without Citus.
 	 */
 	GeneratedFunction copy(SchemaFunctions.Stored function) {
 		String header = header(function);
@@ -50,8 +50,9 @@ final class ShardFunctions {
 
 	/**
 	 * Generate a trigger function that fills an identity column, which has no default on
-	 * a shard. The value starts with the clock, because ids order the rows and each node
-	 * has its own range of the sequence.
+	 * a shard. Rows are sorted by this id, but each Citus node has its own range of the
+	 * sequence. So the id's high bits are the current time, and only its low bits come
+	 * from the sequence.
 	 */
 	GeneratedFunction fillIdentity(String name, String column, String sequence) {
 		return new GeneratedFunction(

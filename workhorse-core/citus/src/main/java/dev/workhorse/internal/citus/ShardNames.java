@@ -11,7 +11,8 @@ import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlText;
 
 /**
- * Rewrites Workhorse's SQL to run on the data node of a store. Tables become their
+ * Rewrites Workhorse's SQL to run on the Citus data node that holds a job store's shards.
+ * Tables become their
  * shards, views become subqueries, and functions that use either become their generated
  * copies. This class does not parse SQL, and relies on every name being qualified with
  * its schema.
@@ -42,7 +43,7 @@ final class ShardNames {
 	private final Set<String> copied;
 
 	/**
-	 * Create a rewriter for one store.
+	 * Create a SQL rewriter for the schema of one job store.
 	 * @param shards the qualified name of each table's shard
 	 * @param views the query of each view
 	 */

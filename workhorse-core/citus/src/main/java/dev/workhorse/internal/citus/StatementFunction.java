@@ -31,8 +31,8 @@ import org.springframework.util.DigestUtils;
 final class StatementFunction {
 
 	/**
-	 * Caches the described statements for all stores, because their types are the same in
-	 * every store.
+	 * Caches each statement with the parameter and result types that PostgreSQL inferred
+	 * for it. All job stores share the cache, because the types are the same in each.
 	 */
 	private static final Map<String, StatementFunction> DESCRIBED = new ConcurrentHashMap<>();
 
@@ -75,8 +75,8 @@ final class StatementFunction {
 	}
 
 	/**
-	 * Record the parameter types of one step, and use its columns as the function's
-	 * result.
+	 * Record the parameter types of one step (one of the SQL commands in the statement's
+	 * file), and use its columns as the function's result.
 	 * @return whether the step returns rows
 	 */
 	private boolean describe(SqlStatement step, PreparedStatement prepared) throws SQLException {
@@ -133,8 +133,9 @@ final class StatementFunction {
 			.matcher(this.statement.text())
 			.replaceAll((placeholder) -> "\\$" + (this.parameters.indexOf(next.next()) + 2))));
 		String sql = steps.get(steps.size() - 1);
-		// Run the locking steps inside the same function. As separate calls, Citus could
-		// commit them before the last step.
+		// All SQL commands of the file but the last only take locks. Run them inside the
+		// same function: as separate calls, Citus could commit them, and so release the
+		// locks, before the last command runs.
 		String locks = steps.subList(0, steps.size() - 1)
 			.stream()
 			.map((step) -> "declare step record; begin for step in\n" + step + "\nloop end loop; end;\n")

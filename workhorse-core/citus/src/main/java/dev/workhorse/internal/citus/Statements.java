@@ -13,7 +13,8 @@ import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
 /**
- * Lists all SQL statements in the core's jar, and this module's probe statement.
+ * Lists all SQL statements in the core's jar, and {@code probe.sql}, with which this
+ * module tests that a shard is usable.
  */
 final class Statements {
 

@@ -1,6 +1,6 @@
 -- Returns the id of the advisory lock that tags the transactions of one job attempt. Function names call this tag a
--- "mark". Transactions take the lock only in shared mode, so it blocks nobody. Its purpose is that end_transactions can
--- find their sessions in pg_locks.
+-- "mark". Transactions take the lock only in shared mode, so it blocks nobody. The lock lets end_transactions find the
+-- sessions of those transactions in pg_locks and terminate them.
 -- Locks nothing.
 -- This is a stored function because the statements that take the lock and those that look for it must compute the same
 -- id.

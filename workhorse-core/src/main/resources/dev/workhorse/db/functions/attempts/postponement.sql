@@ -1,6 +1,6 @@
--- Returns how often a job was postponed (times), since when, and the id and time of the job_event row that records
--- this. A job has one such row, which each new postponement replaces. Returns no row if the job was never postponed, or
--- if an operator has retried it since.
+-- Returns how often a job was postponed without using an attempt (times), since when, and the id and time of the
+-- job_event row that records this. A job has one such row, which each new postponement replaces. Returns no row if the
+-- job was never postponed, or if an operator has retried it since.
 -- Locks nothing. Index: job_event_pk.
 -- This is a stored function because requests, results and queries must agree on whether a job counts as postponed.
 create function workhorse.postponement(of_job uuid)

@@ -1,5 +1,6 @@
--- Detects that a long transaction keeps vacuum from cleaning job_run, which slows down claims. Counts the dead entries
--- in the index of running jobs that an old snapshot can still see. Returns 0 if there are fewer than at_least.
+-- Detects that a long transaction keeps vacuum from cleaning job_run, which slows down claims. Counts the dead tuples
+-- that an old snapshot can still see in the index of running jobs. Job attempts leave these tuples behind, hence the
+-- function's name. Returns 0 if there are fewer than at_least.
 -- The function scans the index twice. The first scan makes PostgreSQL flag the dead entries that no snapshot needs, and
 -- later scans skip flagged entries. So the second scan reads only the dead entries that an old snapshot keeps.
 -- Locks nothing. Index: job_run_running_idx.

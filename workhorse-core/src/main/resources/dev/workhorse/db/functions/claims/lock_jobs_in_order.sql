@@ -1,7 +1,7 @@
 -- Selects and locks the jobs that a claim starts in an ordered queue, and returns the ctids of their job_run rows. For
 -- each of the given concurrency keys, which the claim has locked, it takes the first job in line, if that job is ready
 -- and the key's limits allow a start. The jobs in held_back are left out, because they must wait for a lingering
--- handler.
+-- handler (one that still runs after its attempt ended).
 -- Locks the job_run rows for no key update. If another transaction has locked a key's first job, the key is skipped, so
 -- that no later job overtakes the first. Indexes: job_run_order_idx, job_run_holder_idx, start_log_pk.
 -- This is a stored function because its query takes a new snapshot, so it counts the jobs of every claim that held

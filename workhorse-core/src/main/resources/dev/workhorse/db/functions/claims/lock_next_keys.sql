@@ -6,7 +6,8 @@
 -- - gave_up: whether it stopped because of max_skipped;
 -- - busy: whether another claim had locked one of the keys;
 -- - rate_free_at: the earliest time at which a key that has reached its rate limit may start a job again.
--- See next_turn for only_keys, and next_rank for known_ranks.
+-- If only_keys is not null, only those keys are visited (see next_turn). The ranks in known_ranks are assumed to have
+-- jobs, which saves a lookup (see next_rank).
 -- Tries the advisory locks of the keys, and never waits. Indexes: job_run_turn_idx, job_run_order_idx,
 -- job_run_holder_idx, start_log_pk.
 -- This is a stored function because it needs its own planner settings.

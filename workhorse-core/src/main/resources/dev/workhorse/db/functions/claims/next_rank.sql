@@ -1,7 +1,7 @@
 -- Returns the next lower priority at which a queue has ready jobs with a concurrency key, or no row. Priorities are
 -- given and returned as ranks, and a rank is a negated priority.
--- The ranks in known_ranks are assumed to have jobs, without a lookup. During a long transaction, a lookup there would
--- read many dead index entries that vacuum cannot remove. known_ranks must be sorted, and may be null.
+-- The ranks in known_ranks are assumed to have jobs, without a lookup. During a long transaction, a lookup at those
+-- ranks would read many dead index entries that vacuum cannot remove. known_ranks must be sorted, and may be null.
 -- Locks nothing. Index: job_run_turn_idx.
 -- This is a stored function because several queries step through the priorities.
 create function workhorse.next_rank(of_queue text, after_rank integer, known_ranks integer[])

@@ -1,5 +1,6 @@
 -- Lists the priorities at which a queue has ready jobs with a concurrency key, highest first. They are returned as
--- ranks, and a rank is a negated priority. The ranks in known_ranks are always included; see next_rank.
+-- ranks, and a rank is a negated priority. The ranks in known_ranks are assumed to have jobs, and are included without
+-- a lookup (see next_rank).
 -- Locks nothing. Index: job_run_turn_idx.
 -- This is a stored function because the search for keys and the selection of their jobs share it. PostgreSQL inlines
 -- it.

@@ -1,6 +1,7 @@
 -- Saves hashes of a request's tags in job_origin, so that an erasure of personal data by tag finds the request's
--- payload. This is needed when a request with a dedupe key gets the outcome "retained": a finished job then takes the
--- new payload, but keeps its own tags. The hashes saved for the previous payload are deleted. Always returns true.
+-- payload. This is needed when the job with the request's dedupe key has already finished (the outcome "retained"):
+-- that job then stores the new payload, but keeps its own tags. The hashes saved for the previous payload are deleted.
+-- Always returns true.
 -- The caller has locked the job. Locks its rows of job_origin. Indexes: job_pk, job_origin_pk.
 -- This is a stored function because its statements must run only for retained requests, and cost other requests
 -- nothing.

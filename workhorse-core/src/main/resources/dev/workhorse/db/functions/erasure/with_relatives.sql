@@ -1,7 +1,7 @@
--- Returns those of the given jobs that may have relatives: jobs or events that share their data and are erased with
--- them, such as children, emitted events, group members, failure jobs and redrives. For each kind of relative, one
--- lookup first checks whether any of the jobs can have that kind. So a batch of jobs without relatives costs no lookup
--- per job.
+-- Returns those of the given jobs that may have relatives: jobs or events that share their data, so that an erasure of
+-- personal data must cover them too, such as children, emitted events, group members, the jobs that run their failure
+-- handlers, and redrives. For each kind of relative, one lookup first checks whether any of the jobs can have that
+-- kind. So a batch of jobs without relatives costs no lookup per job.
 -- Locks nothing. Indexes: job_pk, job_child_uq, job_redrive_request_uq, event_emitter_idx, job_link_pk, job_failure_pk,
 -- job_event_pk, job_origin_pk, job_origin_heir_idx.
 -- This is a stored function because removals and expiring keys share it. It relies on the caller's planner settings.

@@ -1,7 +1,7 @@
--- Returns the error to show for a job: the final error of a failed or superseded job, or the latest error of a live job
--- that is retrying (see last_setback). Returns no row for other jobs.
--- A postponed job that is due again also has an error here, although may-retry.part.sql leaves that job out. An example
--- is a job that failed as the probe of a circuit breaker.
+-- Returns the error to show for a job: the final error of a job that failed or was superseded (replaced by a newer
+-- request), or the latest error of a live job that is retrying (see last_setback). Returns no row for other jobs.
+-- A job that was postponed and is due again also gets its error here, although the filter for retrying jobs in
+-- may-retry.part.sql excludes it. An example is a job that failed as the trial job of an open circuit breaker.
 -- Locks nothing. Indexes: job_outcome_pk, job_run_pk, job_event_pk.
 -- This is a stored function because a search must filter by the error that it shows.
 create function workhorse.current_error(of_job uuid) returns table (error jsonb)

@@ -1,5 +1,5 @@
--- Returns the simple class name of an error's root cause, or null. Nodes of schema version 1 store the cause only in
--- the stack trace, so the function falls back to parsing that.
+-- Returns the simple class name of an error's root cause, or null if it has no cause. Nodes of schema version 1 store
+-- the cause only in the stack trace, so the function falls back to parsing that.
 -- Locks nothing.
 -- This is a stored function because grouping and filtering must read the same cause.
 create function workhorse.error_cause(error jsonb) returns text

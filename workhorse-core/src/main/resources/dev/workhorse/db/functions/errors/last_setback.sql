@@ -1,6 +1,6 @@
--- Returns the transient failure ("setback") because of which a live job has to run again. That is the job's last failed
--- attempt or, if no attempt has failed, its postponement, for which attempt is 0. postponements and postponed_since are
--- set only if the job has not failed since its last postponement.
+-- Returns the reason ("setback") why an unfinished job has to run again. That is the job's last failed attempt. If no
+-- attempt has failed, it is the job's postponement (a delay that used no attempt), and the column attempt is 0.
+-- postponements and postponed_since are set only if the job has not failed since its last postponement.
 -- Only the history since an operator last retried the job counts. Returns no row if that has no failure and no
 -- postponement.
 -- Locks nothing. Index: job_event_pk.

@@ -1,7 +1,7 @@
 -- Checks whether failure handlers forbid retrying or redriving a dead letter. A failure job is the job that runs the
 -- failure handler for a dead letter. Returns null if nothing forbids it, or else the reason:
--- - failure-job-closed: the dead letter is itself a failure job that was dismissed or redriven, so the job whose
---   failure it handled may have run again since;
+-- - failure-job-closed: the dead letter is itself a failure job, and an operator has dismissed it or redriven it
+--   (copied it to a new job). The job whose failure it handled may have run again since;
 -- - failure-job-open: the job, an ancestor or a failed descendant has an unfinished failure job (see failure_state);
 -- - compensated: a failure handler has undone steps of an ancestor. If it has undone the job's own steps, a redrive is
 --   still allowed, and child_obstacle refuses only the retry.

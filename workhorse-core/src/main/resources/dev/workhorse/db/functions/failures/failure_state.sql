@@ -3,8 +3,8 @@
 -- - failure-job-open: the job that runs the failure handler has not finished, or has failed and was not dismissed, so
 --   it may have done only half its work;
 -- - compensated: that job has ended, and has undone steps of the dead letter.
--- A failure job that is no longer open never runs again (see failure_obstacle). So a caller with an outdated snapshot
--- can only refuse too much, and never allows too much.
+-- Once the job that runs the failure handler has left the state failure-job-open, it never runs again (see
+-- failure_obstacle). So an outdated snapshot may wrongly forbid a retry, but never wrongly allows one.
 -- Locks nothing. Indexes: job_failure_pk, job_run_pk, job_outcome_pk.
 -- This is a stored function because recovery, retention and the details of a job share this rule.
 create function workhorse.failure_state(of_job uuid) returns text

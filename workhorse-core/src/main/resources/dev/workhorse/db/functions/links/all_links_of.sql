@@ -1,6 +1,7 @@
--- Returns all prerequisites of a dependent job or group callback with their states, in no particular order. The result
--- is that of links_of, but this function is faster for a large group: it calls link_target only for prerequisites that
--- were superseded or that another job has taken over from.
+-- Returns all prerequisites of a dependent job, or the members of a group given its callback job, with their states, in
+-- no particular order. The result is that of links_of, but this function is faster for a large group: it looks for a
+-- replacement job (link_target) only for prerequisites that a newer request has superseded, or whose work another job
+-- has taken over.
 -- Locks nothing. Indexes: job_link_pk, job_waiter_pk, job_outcome_pk, job_run_pk, job_pk, job_event_pk.
 -- This is a stored function because it needs merge joins, which read each index in one pass instead of once for each
 -- job.

@@ -1,7 +1,8 @@
--- Keeps dependencies between jobs resolvable when retention is about to delete the given jobs. A dependent may name a
--- failed or superseded job whose work one of the given jobs has taken over, as a redrive or a newer request. Before
--- that successor is deleted, the earlier job is updated: successor_succeeded is set if the work has succeeded, and
--- otherwise newer_id moves on to the next successor.
+-- Keeps dependencies between jobs resolvable when retention is about to delete the given jobs. A job may depend on an
+-- earlier job that failed or was replaced, and whose work one of the given jobs (its "successor") has taken over, as a
+-- redrive or a newer request with the same key. Before that successor is deleted, the earlier job is updated so that
+-- the chain stays intact: successor_succeeded is set if the work has succeeded, and otherwise newer_id moves on to the
+-- next successor.
 -- Returns the jobs that may be deleted. These are the given jobs, except the successors of an earlier job that is
 -- locked and so could not be updated. One lookup first checks whether any of the jobs can have an earlier job, which
 -- keeps the usual case cheap.

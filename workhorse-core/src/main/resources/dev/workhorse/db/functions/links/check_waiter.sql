@@ -4,7 +4,7 @@
 -- - reading: max_links prerequisites were read and more may remain, so the dependent stays due for a check;
 -- - locked: the check must wait for a locked job, or for an earlier dependent with the same concurrency key. A row in
 --   link_notice triggers the next check;
--- - any other verdict comes from decide_waiter.
+-- - released, failed or cancelled: the wait is over, and decide_waiter has let the dependent run or has ended it.
 -- The caller has locked the job_waiter row. The functions called here skip locked rows of job and job_run. Index:
 -- job_waiter_pk.
 -- This is a stored function because it gives a name to one step of check_waiters. It relies on the lock and the planner

@@ -1,5 +1,5 @@
--- Ends a dependent job that never ran, as failed or cancelled, because of its prerequisites or its deadline. Cancelling
--- it frees its key, as for any job that has not started.
+-- Ends a dependent job that never ran, as failed or cancelled, because of its prerequisites or its deadline. A
+-- cancelled dependent gives up its key (such as an idempotency key), like any job that is cancelled before it starts.
 -- Locks: the caller has locked the job and its job_run row. Indexes: job_pk, job_run_pk.
 -- This is a stored function because decide_waiter ends a dependent for three reasons.
 create function workhorse.end_waiter(of_waiter uuid, ending text, cause jsonb, moment timestamptz) returns void

@@ -1,9 +1,9 @@
 -- Collapses interchangeable jobs ("twins") into one row, so that the graph of a large workflow is cheap to read. Twins
 -- have the same type, queue, state, parent, prerequisites and dependents, and no other relation to any job.
 -- Returns each of the given jobs once. A set of more than min_twins twins comes as one row: id is the oldest job, and
--- twins has all their ids. The job in the parameter apart is never collapsed. If all jobs are members of one group,
--- pass its callback as of_group to save comparing those links. Nothing is collapsed if the jobs have max_ties or more
--- relations of one kind.
+-- twins has all their ids. The job whose id is passed as "apart" is never collapsed. If all jobs are members of one
+-- group, pass its callback as of_group to save comparing those links. Nothing is collapsed if the jobs have max_ties or
+-- more relations of one kind.
 -- Locks nothing. Indexes: job_pk, job_child_uq, job_newer_idx, job_run_pk, job_outcome_pk, job_event_pk, job_link_pk,
 -- job_link_job_idx.
 -- This is a stored function because it needs merge joins, which read each index in one pass instead of once for each

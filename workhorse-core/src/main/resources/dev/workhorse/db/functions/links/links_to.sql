@@ -1,5 +1,5 @@
--- Returns the dependents of a job, each with the kind of its link. Includes the dependents of earlier jobs whose work
--- this job has taken over, for example as their redrive (see stands_for).
+-- Returns the jobs that depend on a job, each with the kind of its dependency, such as 'after'. Includes the dependents
+-- of earlier jobs whose work this job has taken over, for example as their redrive (see stands_for).
 -- Locks nothing. Indexes: job_link_job_idx, job_pk, job_newer_idx.
 -- This is a stored function because recovery and retention must find the same dependents.
 create function workhorse.links_to(of_job uuid) returns table (waiter_id uuid, kind text)

@@ -1,5 +1,6 @@
--- Trigger function that cleans up after a dependent job or group callback is deleted. It makes the job's job_waiter row
--- due for a check, and check_waiters then deletes that row and its job_link rows.
+-- Trigger function that cleans up after a dependent job or group callback is deleted. It schedules a check of the job's
+-- row in job_waiter, the table of jobs that wait for other jobs, and check_waiters then deletes that row and its
+-- job_link rows.
 -- Locks the job_waiter row, and waits for it. Index: job_waiter_pk.
 -- This is a stored function because as a trigger it covers every statement that removes a job, including those of old
 -- nodes.

@@ -1,6 +1,6 @@
 -- Cleans up after a dependent job that was deleted. Deletes up to max_links of its job_link rows, and returns how many.
--- If no links remain, it also deletes the job_waiter row. Otherwise that row stays due, so that the next check
--- continues.
+-- If no links remain, it also deletes the job_waiter row. Otherwise that row stays due for a check, so that the next
+-- call of check_waiters deletes further links.
 -- The caller has locked the job_waiter row. Locks the links. Indexes: job_link_pk, job_waiter_pk.
 -- This is a stored function because it gives a name to one step of check_waiters. It relies on the lock and the planner
 -- settings of that caller.

@@ -1,6 +1,6 @@
--- Processes link_notice, which lists prerequisites that have ended: makes the dependent jobs that watch them due for a
--- check. Handles up to max_rows notices and dependents, and ignores notices from before since. A notice is deleted once
--- no dependent watches its job any more.
+-- Processes link_notice, which lists prerequisites that have ended: schedules a check of the dependent jobs that
+-- currently wait for ("watch") them. Handles up to max_rows notices and dependents, and ignores notices from before
+-- since. A notice is deleted once no dependent watches its job any more.
 -- A notice with locked = true is about a job that a check found locked. That notice is processed only once the job is
 -- unlocked, so that its dependents are not checked in vain meanwhile.
 -- Locks the job_waiter rows, and skips locked ones.

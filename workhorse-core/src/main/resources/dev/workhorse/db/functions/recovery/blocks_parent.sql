@@ -1,6 +1,6 @@
 -- Returns whether a failed child job must be retried together with its failed parent. That is the case if both are dead
--- letters, and the parent either waited for this child or failed while it collected the results of its children. It is
--- not the case if the parent's handler caught this child's failure.
+-- letters, and the parent either waited for this child, or failed at a step that awaits its children (see
+-- failed_at_child). It is not the case if the parent's handler caught this child's failure.
 -- When you ask about many children of one parent, pass parent_error, so that the error is read only once.
 -- Locks nothing. Indexes: job_pk, job_outcome_pk, job_wait_pk.
 -- This is a stored function because a retry and the check of its preconditions must agree on the children.

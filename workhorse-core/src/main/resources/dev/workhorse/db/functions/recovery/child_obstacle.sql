@@ -1,8 +1,10 @@
 -- Checks whether retrying a dead letter is pointless because of one of its descendants. Returns null if the retry may
 -- go ahead, or else the reason:
--- - child-lost: a child whose failure made the job fail was removed, cancelled, erased or redriven;
--- - child-dismissed: a job that must be retried with it was dismissed;
--- - the result of failure_state, for the dead letter or for a descendant that must be retried with it.
+-- - child-lost: a child whose failure made the job fail was removed, cancelled or redriven as a new job, or its data
+--   was erased;
+-- - child-dismissed: an operator has dismissed a job that must be retried together with the dead letter;
+-- - failure-job-open or compensated: a failure handler is unfinished or has undone steps (see failure_state), for the
+--   dead letter or for a descendant that must be retried with it.
 -- Dismissed jobs are allowed if with_dismissed is true. If named_job, the job that the operator asked to retry, is
 -- dismissed itself, then it and its dismissed descendants are allowed too.
 -- Locks nothing. Indexes: job_child_uq, job_pk, job_outcome_pk, checkpoint_pk, job_event_pk.

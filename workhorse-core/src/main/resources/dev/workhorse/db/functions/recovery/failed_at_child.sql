@@ -1,4 +1,5 @@
--- Returns whether an attempt failed while it collected the results of its children, judging by its error.
+-- Returns whether the stored error of an attempt shows that it failed at a step that awaits child jobs (awaitChild or
+-- awaitAll), because a child failed or the wait timed out.
 -- Locks nothing.
 -- This is a stored function because several recovery queries share this rule.
 create function workhorse.failed_at_child(error jsonb) returns boolean

@@ -1,8 +1,9 @@
--- Prevents a deadlock in an ordered queue. A retried or redriven occurrence of a recurring job is blocked until the
--- other occurrences of its schedule have ended. Returns whether later jobs with its concurrency key may overtake the
--- blocked occurrence meanwhile.
--- They may if it waits for an occurrence that has not started under this same key. Otherwise the blocked occurrence
--- could block that other occurrence, or a job that the other one waits for.
+-- Prevents a deadlock in an ordered queue. An occurrence is one scheduled run of a recurring job. If an operator
+-- retries or redrives it, it is blocked until the other occurrences of its schedule have ended. Returns whether later
+-- jobs with its concurrency key may overtake the blocked occurrence meanwhile.
+-- The result is true unless every occurrence that it waits for has already started, in the same queue and with the same
+-- concurrency key. Without overtaking, the blocked occurrence could hold up an occurrence that it waits for, or a job
+-- that this other occurrence waits for.
 -- Locks nothing. Indexes: recurring_job_pk, removed_recurring_job_pk, job_run_pk, job_run_schedule_idx.
 -- This is a stored function so that a claim prepares these lookups only if it meets a blocked occurrence.
 create function workhorse.gives_way(of_schedule text, of_queue text, of_key text) returns boolean

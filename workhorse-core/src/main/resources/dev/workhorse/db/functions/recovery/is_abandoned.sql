@@ -1,6 +1,6 @@
--- Returns whether a job should have been cancelled together with an ancestor that has since been cancelled, superseded
--- or purged. The cancellation does not reach a job that had already failed, or whose ancestor in between had. Such a
--- dead letter must not be retried or redriven.
+-- Returns whether a job should have been cancelled together with an ancestor that has since been cancelled, purged or
+-- superseded by a newer request. A cancellation misses a descendant if that job, or a job between it and the ancestor,
+-- had already failed. Such a dead letter must not be retried or redriven.
 -- Locks nothing. Indexes: job_pk, job_run_pk, job_outcome_pk, job_event_pk.
 -- This is a stored function because it is recursive, and recovery and retention share it.
 create function workhorse.is_abandoned(of_job uuid) returns boolean

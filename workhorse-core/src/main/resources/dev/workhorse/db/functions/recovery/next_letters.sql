@@ -1,6 +1,6 @@
 -- Returns the next page of 1,000 dead letters before the cursor (before_at, before_id), latest first. It leaves out
--- dead letters that were dismissed or are already flagged as taken_over, that failed before failed_from, or whose
--- exception class cannot match error_filter.
+-- dead letters that an operator dismissed, that are already flagged as replaced by another job (taken_over), that
+-- failed before failed_from, or whose exception class cannot match error_filter.
 -- closed is true if a redrive or a newer job has taken over from the dead letter. row_id is the ctid of the job_outcome
 -- row, for callers that need the error.
 -- Locks nothing. Indexes: job_outcome_pending_idx, job_pk, job_event_pk.

@@ -1,6 +1,7 @@
 -- Returns the key_mode that a dead letter's key gets when the job is retried or redriven. If an operator had released
--- the key, its mode has the prefix "released-". A dedupe or debounce key loses that prefix, so that the next request
--- with the key replaces the job. Any other key stays released, so that the next request is accepted as a new job.
+-- the key for reuse by new requests, its mode has the prefix "released-". A dedupe or debounce key loses that prefix,
+-- so that the next request with the key replaces the job. Any other key stays released, so that the next request is
+-- accepted as a new job.
 -- Locks nothing.
 -- This is a stored function because retries and redrives share this rule.
 create function workhorse.recovered_key_mode(key_mode text) returns text

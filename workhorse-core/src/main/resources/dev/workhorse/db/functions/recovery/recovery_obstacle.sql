@@ -1,7 +1,7 @@
 -- Checks the preconditions for retrying or redriving a dead letter. Returns null if they are met, or else the reason:
--- - erased: the job's data was erased;
--- - a result of failure_obstacle;
--- - parent-cancelled: see is_abandoned;
+-- - erased: the job's data was blanked by an erasure of personal data;
+-- - a result of failure_obstacle: a failure handler forbids it;
+-- - parent-cancelled: the job should have been cancelled together with an ancestor (see is_abandoned);
 -- - schedule-changed: the job's recurring job now has another type or payload;
 -- - possibly-outdated, only with in_bulk: a job with newer content may have run, because the recurring job was removed,
 --   or because an earlier release of Workhorse dropped the job's key.

@@ -1,6 +1,7 @@
--- Returns the job that now does the work of a given job. If the job failed or was superseded, and a redrive or a newer
--- job took over, the function follows that chain to its end (see taken_over_by). Otherwise it returns the job itself.
--- Among several redrives it prefers one that succeeded, and otherwise takes the latest.
+-- Returns the job that now does the work of a given job. If the job failed or was replaced, and a redrive (a new job
+-- that repeats a dead letter) or a newer job took over, the function follows that chain to its end (see taken_over_by).
+-- Otherwise it returns the job itself. Among several redrives it prefers one that succeeded, and otherwise takes the
+-- latest.
 -- Locks nothing. Indexes: job_outcome_pk, job_pk, job_event_pk.
 -- This is a stored function because it is recursive, and dependency checks, callers that await a result, and recovery
 -- must agree on the job.

@@ -1,6 +1,6 @@
--- The from and where clauses that find the job_run row of a key's owner, if the new request may change that row. A job
--- that has started is left out if the request is a debounced one that will not touch it, because locking its row would
--- make its worker wait.
+-- The from and where clauses that find the job_run row of the existing job that has an enqueue request's key, if the
+-- request may change that row. A job that has started is left out if the request is a debounced one that will not touch
+-- it, because locking its row would make its worker wait.
 -- Expects replaceable (id, also_started), from held.part.sql.
 from workhorse.job_run
 where job_run.job_id = replaceable.id

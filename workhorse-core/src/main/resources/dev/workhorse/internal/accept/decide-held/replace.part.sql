@@ -1,6 +1,6 @@
 -- Applies two decisions of judge.part.sql to the jobs that own the requests' keys. With 'replaced', the job takes over
 -- the content and options of the new request. With 'retained', the finished job takes only the new payload, unless the
--- job was erased.
+-- job's data was erased.
 -- Expects request and judged. Defines replaced_run (ord, delay_ms), where delay_ms is null for a job that waits for an
 -- earlier job of its key to end.
 replacing as (

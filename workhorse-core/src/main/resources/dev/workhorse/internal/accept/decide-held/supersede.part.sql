@@ -1,5 +1,6 @@
--- Ends the jobs that a newer request with the same key supersedes. If the handler of such a job is still running, it is
--- recorded in lingering_handler, so that limits count it until it returns.
+-- Ends the jobs that a newer request with the same key replaces, in the state 'superseded'. If the handler of such a
+-- job is still running, it is recorded in the table lingering_handler, so that concurrency limits count it until it
+-- returns.
 -- Expects request, with one row per enqueue request, and judged from judge.part.sql, whose column fate selects the
 -- jobs.
 ending as (
