@@ -36,7 +36,7 @@ public final class PayloadType {
 	 * The unresolved text of the annotation's ttl if it contains a placeholder or an
 	 * expression, otherwise {@code null}.
 	 */
-	private final @Nullable String configuredTtl;
+	private final @Nullable String ttlWithPlaceholder;
 
 	/**
 	 * The unresolved text of the annotation's queue, which may contain a placeholder or
@@ -61,7 +61,7 @@ public final class PayloadType {
 	private PayloadType(Class<?> type) {
 		this.type = type;
 		Set<Class<?>> hierarchy = new LinkedHashSet<>();
-		collect(type, hierarchy);
+		collectSupertypes(type, hierarchy);
 		List<Class<?>> annotated = hierarchy.stream()
 			.filter((each) -> each.isAnnotationPresent(JobType.class))
 			.toList();
@@ -76,8 +76,8 @@ public final class PayloadType {
 		this.jobType = (declared != null) ? Bounds.name("@JobType of " + type.getName(), declared.value()) : null;
 		this.queue = (declared != null) ? declared.queue() : "";
 		String ttl = (declared != null && !declared.ttl().isEmpty()) ? declared.ttl() : null;
-		this.configuredTtl = (ttl != null && hasPlaceholder(ttl)) ? ttl : null;
-		this.ttl = (ttl != null && this.configuredTtl == null) ? ttl(ttl) : null;
+		this.ttlWithPlaceholder = (ttl != null && hasPlaceholder(ttl)) ? ttl : null;
+		this.ttl = (ttl != null && this.ttlWithPlaceholder == null) ? ttl(ttl) : null;
 		if (this.jobType != null && hasPlaceholder(this.jobType)) {
 			SetupWarnings.shared()
 				.report(SetupWarning.LITERAL_PLACEHOLDER,
@@ -94,11 +94,11 @@ public final class PayloadType {
 		return text.contains("${") || text.contains("#{");
 	}
 
-	private static void collect(@Nullable Class<?> type, Set<Class<?>> hierarchy) {
+	private static void collectSupertypes(@Nullable Class<?> type, Set<Class<?>> hierarchy) {
 		if (type != null && hierarchy.add(type)) {
-			collect(type.getSuperclass(), hierarchy);
+			collectSupertypes(type.getSuperclass(), hierarchy);
 			for (Class<?> implemented : type.getInterfaces()) {
-				collect(implemented, hierarchy);
+				collectSupertypes(implemented, hierarchy);
 			}
 		}
 	}
@@ -124,10 +124,10 @@ public final class PayloadType {
 	 * @return the ttl, {@code null} for the configured default
 	 */
 	public @Nullable Duration keyTtl(UnaryOperator<String> placeholders) {
-		if (this.configuredTtl == null) {
+		if (this.ttlWithPlaceholder == null) {
 			return this.ttl;
 		}
-		String text = placeholders.apply(this.configuredTtl);
+		String text = placeholders.apply(this.ttlWithPlaceholder);
 		return (!text.isEmpty()) ? ttl(text) : null;
 	}
 

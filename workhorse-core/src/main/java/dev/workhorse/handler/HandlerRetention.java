@@ -33,12 +33,12 @@ public record HandlerRetention(@Nullable Duration succeeded, @Nullable Duration 
 	 * @throws dev.workhorse.InvalidRequestException if a time is out of bounds
 	 */
 	public HandlerRetention {
-		check("succeededRetention", succeeded);
-		check("failedRetention", failed);
-		check("cancelledRetention", cancelled);
+		requireValidRetention("succeededRetention", succeeded);
+		requireValidRetention("failedRetention", failed);
+		requireValidRetention("cancelledRetention", cancelled);
 	}
 
-	private static void check(String field, @Nullable Duration value) {
+	private static void requireValidRetention(String field, @Nullable Duration value) {
 		if (value != null) {
 			Bounds.retention(field, value);
 		}

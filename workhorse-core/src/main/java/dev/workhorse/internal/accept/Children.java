@@ -67,12 +67,12 @@ public final class Children {
 				.addValue("depth", child.depth(), Types.SMALLINT);
 			return this.transaction.write("start a child", (session) -> {
 				session.prepareLock(child.parentId());
-				return session.jdbc().query(ACCEPT_CHILD, values, (row, index) -> decision(row));
+				return session.jdbc().query(ACCEPT_CHILD, values, (row, index) -> readDecision(row));
 			});
 		});
 	}
 
-	private static Decision decision(ResultSet row) throws SQLException {
+	private static Decision readDecision(ResultSet row) throws SQLException {
 		Long due = PostgresRequests.dueMillis(row);
 		return new Decision((due != null) ? RequestOutcome.ACCEPTED : RequestOutcome.REPLAYED,
 				row.getObject("job_id", UUID.class), due);

@@ -32,7 +32,7 @@ record Decision(RequestOutcome outcome, UUID jobId, @Nullable Long dueMillis, @N
 		this(outcome, jobId, dueMillis, null, null, false, false, null);
 	}
 
-	Decision byErasedJob() {
+	Decision asDroppedForErasedJob() {
 		return new Decision(this.outcome, this.jobId, null, null, this.reason, false, true, null);
 	}
 

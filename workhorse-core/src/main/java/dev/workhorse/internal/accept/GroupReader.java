@@ -36,7 +36,7 @@ final class GroupReader {
 	 */
 	private final Map<String, RunOptions> sharedOptions = new HashMap<>();
 
-	private final Map<KeyDigest, JobRequest> byKey = new HashMap<>();
+	private final Map<KeyDigest, JobRequest> membersByKey = new HashMap<>();
 
 	private final GroupSize size = new GroupSize();
 
@@ -63,11 +63,11 @@ final class GroupReader {
 					(options) -> this.sharedOptions.computeIfAbsent(options.json(), (json) -> options));
 			requests.add(request);
 			this.size.add(request.definition().payload());
-			if (this.size.shouldMeasureRest()) {
-				this.size.checkRest(payloads(members, requests.size()));
+			if (this.size.shouldCheckRemainingPayloads()) {
+				this.size.checkRemainingPayloads(payloads(members, requests.size()));
 			}
 			if (isDistinct(name, request) && callbackHasKey) {
-				digest.add(identity(member, request));
+				digest.add(digestInputOf(member, request));
 			}
 		}
 		requests.add(0, readCallback(callback, digest.finish()));
@@ -99,7 +99,7 @@ final class GroupReader {
 					"a dependent job");
 		}
 		JobRequest request = read("callback", callback, (options) -> options.withGroupMembersDigest(members));
-		if (request.key() != null && this.byKey.containsKey(request.key().digest())) {
+		if (request.key() != null && this.membersByKey.containsKey(request.key().digest())) {
 			throw new InvalidRequestException("callback.key", "different from the keys of the members",
 					request.key().toString());
 		}
@@ -120,7 +120,7 @@ final class GroupReader {
 	 * with the same key.
 	 */
 	private boolean isDistinct(String name, JobRequest member) {
-		JobRequest earlier = (member.key() != null) ? this.byKey.putIfAbsent(member.key().digest(), member) : null;
+		JobRequest earlier = (member.key() != null) ? this.membersByKey.putIfAbsent(member.key().digest(), member) : null;
 		if (earlier != null && earlier.mode() != member.mode()) {
 			throw new InvalidRequestException(name + ".options",
 					"in the mode its key has earlier in the group (%s)".formatted(earlier.mode().label()),
@@ -129,7 +129,7 @@ final class GroupReader {
 		return earlier == null || member.decideAsRepeatOf(earlier, earlier.id()).refusal() != null;
 	}
 
-	private String identity(EnqueueRequest member, JobRequest request) {
+	private String digestInputOf(EnqueueRequest member, JobRequest request) {
 		String content = member.type() + '\0' + this.reader.normalizedPayload(member.payload(), request);
 		return (request.key() != null) ? content + '\0' + HexFormat.of().formatHex(request.key().digest().bytes())
 				: content;

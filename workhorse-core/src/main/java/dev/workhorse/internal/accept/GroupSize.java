@@ -13,16 +13,16 @@ import dev.workhorse.internal.json.HeapShare;
  */
 final class GroupSize {
 
-	private int members;
+	private int memberCount;
 
 	private long bytes;
 
 	private long heapBytes;
 
-	private boolean restChecked;
+	private boolean remainingPayloadsChecked;
 
 	void add(String payload) {
-		this.members++;
+		this.memberCount++;
 		this.bytes += BoundedJson.utf8Length(payload);
 		this.heapBytes += (long) payload.length() * ((isLatin1(payload)) ? 1 : 2);
 		if (this.bytes > HeapShare.GROUP) {
@@ -40,21 +40,21 @@ final class GroupSize {
 	 * memory: together with the caller's own copy of the group, they could fill the heap
 	 * before the size limit is reached.
 	 */
-	boolean shouldMeasureRest() {
-		return !this.restChecked && this.heapBytes - this.bytes > HeapShare.GROUP_IN_HEAP / 8;
+	boolean shouldCheckRemainingPayloads() {
+		return !this.remainingPayloadsChecked && this.heapBytes - this.bytes > HeapShare.GROUP_IN_HEAP / 8;
 	}
 
 	/**
 	 * Add up the sizes of the members that are not read yet, and throw now if the whole
 	 * group would exceed a size limit.
 	 */
-	void checkRest(Stream<String> payloads) {
+	void checkRemainingPayloads(Stream<String> payloads) {
 		GroupSize whole = new GroupSize();
-		whole.members = this.members;
+		whole.memberCount = this.memberCount;
 		whole.bytes = this.bytes;
 		whole.heapBytes = this.heapBytes;
 		payloads.forEach(whole::add);
-		this.restChecked = true;
+		this.remainingPayloadsChecked = true;
 	}
 
 	private static boolean isLatin1(String text) {
@@ -68,7 +68,7 @@ final class GroupSize {
 
 	private InvalidRequestException tooLarge(String bound, long found) {
 		return new InvalidRequestException("members", "split into groups of at most " + bound,
-				"%,d bytes in the first %,d".formatted(found, this.members));
+				"%,d bytes in the first %,d".formatted(found, this.memberCount));
 	}
 
 }

@@ -26,7 +26,7 @@ final class KeyAdvice {
 
 	private static final int REMEMBERED_KEYS = 1_024;
 
-	private final Once missingFollowUps = new Once();
+	private final Once typesAdvisedToFollowUp = new Once();
 
 	private final SetupWarnings warnings = SetupWarnings.shared();
 
@@ -34,15 +34,15 @@ final class KeyAdvice {
 	 * The job types of recently debounced keys, indexed by key hash. Kept in memory
 	 * because the SQL statements do not return the type of a replaced job.
 	 */
-	private final AtomicReferenceArray<Debounced> debounced = new AtomicReferenceArray<>(REMEMBERED_KEYS);
+	private final AtomicReferenceArray<Debounced> recentDebouncedKeys = new AtomicReferenceArray<>(REMEMBERED_KEYS);
 
 	/**
 	 * Log advice if a request is debounced without {@code followUp()}. A caller who gets
 	 * only a job id cannot see that the request was dropped.
 	 */
-	void checkFollowUp(String type, EnqueueOptions options) {
+	void logIfDebouncedWithoutFollowUp(String type, EnqueueOptions options) {
 		if (options.key(type, null) instanceof Debounce debounce && !debounce.isFollowUp()
-				&& this.missingFollowUps.isFirst(type)) {
+				&& this.typesAdvisedToFollowUp.isFirst(type)) {
 			logger.info(
 					"Job type '{}' is debounced without followUp(), so a request that finds its job due or started "
 							+ "can be dropped. Add Debounce.followUp(), or check the outcome of enqueueWithResult",
@@ -55,14 +55,14 @@ final class KeyAdvice {
 	 * two job types share a key by accident. Checks only keys in the default scope whose
 	 * earlier request this node has seen.
 	 */
-	void checkScope(JobRequest request, Decision decision) {
+	void warnIfTypesShareDebounceKey(JobRequest request, Decision decision) {
 		RequestKey key = request.key();
 		if (key == null || key.mode() != RequestMode.DEBOUNCE || !EnqueueKey.DEFAULT_SCOPE.equals(key.scope())
 				|| decision.outcome() == RequestOutcome.NON_REPLACEABLE) {
 			return;
 		}
 		String type = request.definition().type();
-		Debounced earlier = this.debounced.getAndSet(Math.floorMod(key.digest().hashCode(), REMEMBERED_KEYS),
+		Debounced earlier = this.recentDebouncedKeys.getAndSet(Math.floorMod(key.digest().hashCode(), REMEMBERED_KEYS),
 				new Debounced(key.digest(), type));
 		if (decision.outcome() == RequestOutcome.REPLACED && earlier != null && earlier.key().equals(key.digest())
 				&& !earlier.type().equals(type)) {

@@ -26,7 +26,7 @@ record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, 
 	 * Whether a later request with this key is compared with the stored request, and
 	 * refused if it differs.
 	 */
-	boolean isCompared() {
+	boolean rejectsDifferingRequests() {
 		return this.mode == RequestMode.IDEMPOTENCY || this.mode == RequestMode.THROTTLE;
 	}
 
@@ -34,10 +34,10 @@ record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, 
 	 * Whether a later request with this key can change the job that owns the key.
 	 */
 	boolean isReplaceable() {
-		return !isCompared() && this.mode != RequestMode.THROTTLE_SLOT;
+		return !rejectsDifferingRequests() && this.mode != RequestMode.THROTTLE_SLOT;
 	}
 
-	boolean isSlot() {
+	boolean usesTimeSlot() {
 		return this.mode == RequestMode.THROTTLE_SLOT || this.mode == RequestMode.DEBOUNCE_SLOT;
 	}
 
@@ -47,7 +47,7 @@ record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, 
 	 * whose namespace is their job type and queue.
 	 */
 	@Nullable String scope() {
-		boolean scoped = isCompared() || this.mode == RequestMode.DEBOUNCE;
+		boolean scoped = rejectsDifferingRequests() || this.mode == RequestMode.DEBOUNCE;
 		return (scoped && this.key != null) ? this.key.scope() : null;
 	}
 
@@ -55,7 +55,7 @@ record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, 
 	 * Return the result for a request that is an exact duplicate of the one that created
 	 * the given job: {@code COALESCED} for a throttle key, otherwise {@code REPLAYED}.
 	 */
-	Decision repeated(UUID jobId) {
+	Decision decisionForDuplicate(UUID jobId) {
 		return new Decision((this.mode == RequestMode.THROTTLE) ? RequestOutcome.COALESCED : RequestOutcome.REPLAYED,
 				jobId, null);
 	}

@@ -33,7 +33,7 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 
 	private static final SqlStatement FIND_ACTIVITY = SqlStatement.load(PostgresActivity.class, "find-activity.sql");
 
-	private static final long MINUTE = 60_000;
+	private static final long MINUTE_MILLIS = 60_000;
 
 	/**
 	 * The max number of counters in memory. Beyond it, new queues are counted under the
@@ -119,7 +119,7 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 	}
 
 	private static Duration untilMinuteIsOver() {
-		return Duration.ofMillis(MINUTE - System.currentTimeMillis() % MINUTE);
+		return Duration.ofMillis(MINUTE_MILLIS - System.currentTimeMillis() % MINUTE_MILLIS);
 	}
 
 	/**

@@ -21,7 +21,7 @@ import org.springframework.validation.Validator;
  */
 final class AnswerConstraints {
 
-	private static final int MAX_LISTED = 10;
+	private static final int MAX_LISTED_VIOLATIONS = 10;
 
 	private final Validator validator;
 
@@ -40,15 +40,15 @@ final class AnswerConstraints {
 		List<Problem> first = violations.listed()
 			.stream()
 			.sorted(Comparator.comparing(Violation::path).thenComparing((each) -> message(each.error())))
-			.limit(MAX_LISTED)
+			.limit(MAX_LISTED_VIOLATIONS)
 			.map((each) -> new Problem(this.paths.ofProperty(type, each.path()), each.error()))
 			.toList();
-		String text = listed(first, Problem::withoutAnswerData, violations.count());
-		String full = listed(first, Problem::full, violations.count());
+		String text = joinViolations(first, Problem::withoutAnswerData, violations.count());
+		String full = joinViolations(first, Problem::full, violations.count());
 		return new DiscardReason("got an invalid answer: " + text, (full.equals(text)) ? null : full);
 	}
 
-	private static String listed(List<Problem> violations, Function<Problem, String> text, int total) {
+	private static String joinViolations(List<Problem> violations, Function<Problem, String> text, int total) {
 		String first = violations.stream().map(text).collect(Collectors.joining("; "));
 		return (total > violations.size()) ? first + "; and " + (total - violations.size()) + " more" : first;
 	}

@@ -28,7 +28,7 @@ final class DeclaredMessages {
 	private static final List<String> BUNDLES = List.of("ValidationMessages",
 			"org.hibernate.validator.ValidationMessages");
 
-	private static final Pattern KEY = Pattern.compile("\\{([^{}]+)}");
+	private static final Pattern MESSAGE_KEY = Pattern.compile("\\{([^{}]+)}");
 
 	private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]+");
 
@@ -37,9 +37,9 @@ final class DeclaredMessages {
 
 	static boolean isDeclared(ObjectError error, String message) {
 		try {
-			Object constraint = get(error.unwrap(Object.class), "jakarta.validation.ConstraintViolation",
+			Object constraint = invokeGetter(error.unwrap(Object.class), "jakarta.validation.ConstraintViolation",
 					"getConstraintDescriptor");
-			Map<?, ?> attributes = (Map<?, ?>) get(constraint, "jakarta.validation.metadata.ConstraintDescriptor",
+			Map<?, ?> attributes = (Map<?, ?>) invokeGetter(constraint, "jakarta.validation.metadata.ConstraintDescriptor",
 					"getAttributes");
 			// Resolve twice, because a message in a bundle may refer to another message.
 			String template = resolve(resolve(String.valueOf(attributes.get("message"))));
@@ -56,13 +56,13 @@ final class DeclaredMessages {
 		}
 	}
 
-	private static Object get(Object target, String type, String getter) throws ReflectiveOperationException {
+	private static Object invokeGetter(Object target, String type, String getter) throws ReflectiveOperationException {
 		Method method = ClassUtils.forName(type, target.getClass().getClassLoader()).getMethod(getter);
 		return Objects.requireNonNull(method.invoke(target));
 	}
 
 	private static String resolve(String template) {
-		return KEY.matcher(template)
+		return MESSAGE_KEY.matcher(template)
 			.replaceAll((key) -> Matcher.quoteReplacement(BUNDLES.stream()
 				.flatMap((bundle) -> lookUp(bundle, key.group(1)))
 				.findFirst()

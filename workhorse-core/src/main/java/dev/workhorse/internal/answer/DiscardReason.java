@@ -16,11 +16,11 @@ public record DiscardReason(String text, @Nullable String message) {
 	private static final int MAX_LENGTH = 2_000;
 
 	public DiscardReason {
-		text = storable(text);
-		message = (message != null) ? storable(message) : null;
+		text = escapeAndTruncate(text);
+		message = (message != null) ? escapeAndTruncate(message) : null;
 	}
 
-	private static String storable(String text) {
+	private static String escapeAndTruncate(String text) {
 		String printable = PrintableText.of(text);
 		return (printable.codePointCount(0, printable.length()) > MAX_LENGTH)
 				? printable.substring(0, printable.offsetByCodePoints(0, MAX_LENGTH)) + "…" : printable;

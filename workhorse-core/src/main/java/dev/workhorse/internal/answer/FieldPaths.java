@@ -36,7 +36,7 @@ final class FieldPaths {
 	 * does not declare.
 	 */
 	String ofJson(Class<?> type, String path) {
-		return follow(type, path, PayloadMember::name, false);
+		return toFieldPath(type, path, PayloadMember::name, false);
 	}
 
 	/**
@@ -45,10 +45,10 @@ final class FieldPaths {
 	 * user input, and those are left out.
 	 */
 	String ofProperty(Class<?> type, String path) {
-		return follow(type, path, PayloadMember::fieldName, true);
+		return toFieldPath(type, path, PayloadMember::fieldName, true);
 	}
 
-	private String follow(Class<?> root, String path, Function<PayloadMember, String> naming, boolean keepsUnknown) {
+	private String toFieldPath(Class<?> root, String path, Function<PayloadMember, String> naming, boolean keepsUnknown) {
 		StringBuilder field = new StringBuilder("payload");
 		ResolvableType type = ResolvableType.forClass(root);
 		Matcher segments = SEGMENT.matcher(path);

@@ -55,13 +55,13 @@ enum MemberPresence {
 		}
 		Field field = ReflectionUtils.findField(owner, member.fieldName());
 		if (field == null) {
-			return (isChoiceOrPrimitive(ResolvableType.forType(member.type()).toClass())) ? REQUIRED : UNSPECIFIED;
+			return (isPrimitiveEnumOrBoolean(ResolvableType.forType(member.type()).toClass())) ? REQUIRED : UNSPECIFIED;
 		}
 		if (!isAnnotated(field, "NotNull", "NotBlank", "NotEmpty", "NonNull", "Nonnull")) {
 			if (field.getType().getName().startsWith(Optional.class.getName()) || isAnnotated(field, "Nullable")) {
 				return NULLABLE;
 			}
-			if (!isChoiceOrPrimitive(field.getType()) && !isNullMarked(field.getDeclaringClass())) {
+			if (!isPrimitiveEnumOrBoolean(field.getType()) && !isNullMarked(field.getDeclaringClass())) {
 				return UNSPECIFIED;
 			}
 		}
@@ -70,7 +70,7 @@ enum MemberPresence {
 
 	// Members of these types (primitives, enums and Boolean) are required by default,
 	// because a handler would mistake a missing value for a real one, such as false or 0.
-	private static boolean isChoiceOrPrimitive(Class<?> type) {
+	private static boolean isPrimitiveEnumOrBoolean(Class<?> type) {
 		return type.isPrimitive() || type.isEnum() || type == Boolean.class;
 	}
 
@@ -83,7 +83,7 @@ enum MemberPresence {
 	}
 
 	private static boolean isAnnotated(Field field, String... names) {
-		return has(field, names) || has(field.getAnnotatedType(), names);
+		return hasAnnotationNamed(field, names) || hasAnnotationNamed(field.getAnnotatedType(), names);
 	}
 
 	private static boolean isNullMarked(Class<?> type) {
@@ -91,13 +91,13 @@ enum MemberPresence {
 			.<Class<?>>iterate(type, (each) -> each != null, Class::getEnclosingClass)
 			.map(AnnotatedElement.class::cast);
 		return Stream.concat(classes, Stream.of(type.getPackage(), type.getModule()))
-			.filter((scope) -> has(scope, "NullMarked", "NullUnmarked"))
+			.filter((scope) -> hasAnnotationNamed(scope, "NullMarked", "NullUnmarked"))
 			.findFirst()
-			.filter((scope) -> has(scope, "NullMarked"))
+			.filter((scope) -> hasAnnotationNamed(scope, "NullMarked"))
 			.isPresent();
 	}
 
-	private static boolean has(AnnotatedElement element, String... names) {
+	private static boolean hasAnnotationNamed(AnnotatedElement element, String... names) {
 		return Arrays.stream(element.getAnnotations())
 			.map(Annotation::annotationType)
 			.anyMatch((annotation) -> List.of(names).contains(annotation.getSimpleName()));

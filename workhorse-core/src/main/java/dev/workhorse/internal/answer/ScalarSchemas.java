@@ -29,12 +29,12 @@ import org.springframework.util.StringUtils;
  */
 final class ScalarSchemas {
 
-	private static final Map<Class<?>, Long> MAX_INTEGERS = Map.of(Byte.class, (long) Byte.MAX_VALUE, Short.class,
+	private static final Map<Class<?>, Long> MAX_VALUE_BY_INTEGER_TYPE = Map.of(Byte.class, (long) Byte.MAX_VALUE, Short.class,
 			(long) Short.MAX_VALUE, Integer.class, (long) Integer.MAX_VALUE, Long.class, Long.MAX_VALUE);
 
-	private static final Set<Class<?>> DECIMALS = Set.of(Float.class, Double.class, BigDecimal.class, Number.class);
+	private static final Set<Class<?>> DECIMAL_TYPES = Set.of(Float.class, Double.class, BigDecimal.class, Number.class);
 
-	private static final int MAX_CHOICES = 300;
+	private static final int MAX_ENUM_CONSTANTS = 300;
 
 	private final PayloadCodec codec;
 
@@ -50,29 +50,29 @@ final class ScalarSchemas {
 	@Nullable ObjectNode describe(Class<?> declared) {
 		Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(declared);
 		if (type.isEnum()) {
-			return choices(type);
+			return enumSchema(type);
 		}
 		if (type == String.class) {
-			return typed("string");
+			return schemaOfType("string");
 		}
 		if (type == Boolean.class) {
-			return (roundTrip("true", type).isBoolean()) ? typed("boolean") : null;
+			return (roundTrip("true", type).isBoolean()) ? schemaOfType("boolean") : null;
 		}
-		if (DECIMALS.contains(type)) {
-			return (roundTrip("1.5", type).isNumber()) ? typed("number") : null;
+		if (DECIMAL_TYPES.contains(type)) {
+			return (roundTrip("1.5", type).isNumber()) ? schemaOfType("number") : null;
 		}
-		if (type == BigInteger.class || MAX_INTEGERS.containsKey(type)) {
-			return (roundTrip("1", type).isNumber()) ? integer(MAX_INTEGERS.get(type)) : null;
+		if (type == BigInteger.class || MAX_VALUE_BY_INTEGER_TYPE.containsKey(type)) {
+			return (roundTrip("1", type).isNumber()) ? integerSchema(MAX_VALUE_BY_INTEGER_TYPE.get(type)) : null;
 		}
 		return TextFormat.of(type)
 			.filter((format) -> format.accepts(roundTrip('"' + format.example() + '"', type).asText()))
-			.map(ScalarSchemas::text)
+			.map(ScalarSchemas::stringSchema)
 			.orElse(null);
 	}
 
-	private @Nullable ObjectNode choices(Class<?> type) {
+	private @Nullable ObjectNode enumSchema(Class<?> type) {
 		Object[] constants = type.getEnumConstants();
-		if (constants.length > MAX_CHOICES) {
+		if (constants.length > MAX_ENUM_CONSTANTS) {
 			return null;
 		}
 		ObjectNode schema = JsonNodeFactory.instance.objectNode();
@@ -83,7 +83,7 @@ final class ScalarSchemas {
 				return null;
 			}
 			choices.add(choice);
-			spellings((Enum<?>) constant).map(TextNode::valueOf)
+			enumNameVariants((Enum<?>) constant).map(TextNode::valueOf)
 				.filter((spelling) -> !spelling.equals(choice) && isReadAs(spelling, constant, type))
 				.forEach((alias) -> schema.withArrayProperty("enumAliases").add(alias));
 		}
@@ -91,7 +91,7 @@ final class ScalarSchemas {
 				? schema.put("enumIgnoresCase", true) : schema;
 	}
 
-	private static Stream<String> spellings(Enum<?> constant) {
+	private static Stream<String> enumNameVariants(Enum<?> constant) {
 		Field field = ReflectionUtils.findField(constant.getDeclaringClass(), constant.name());
 		JsonAlias aliases = (field != null) ? field.getAnnotation(JsonAlias.class) : null;
 		return Stream
@@ -120,17 +120,17 @@ final class ScalarSchemas {
 		return AnswerSchema.parse(this.codec.write(this.codec.readStrictly(example, type)));
 	}
 
-	private static ObjectNode integer(@Nullable Long max) {
-		return (max != null) ? typed("integer").put("minimum", -max - 1).put("maximum", max) : typed("integer");
+	private static ObjectNode integerSchema(@Nullable Long max) {
+		return (max != null) ? schemaOfType("integer").put("minimum", -max - 1).put("maximum", max) : schemaOfType("integer");
 	}
 
-	private static ObjectNode text(TextFormat format) {
-		ObjectNode schema = typed("string").put("format", format.label());
+	private static ObjectNode stringSchema(TextFormat format) {
+		ObjectNode schema = schemaOfType("string").put("format", format.label());
 		schema.putArray("examples").add(format.example());
 		return schema;
 	}
 
-	static ObjectNode typed(String type) {
+	static ObjectNode schemaOfType(String type) {
 		return JsonNodeFactory.instance.objectNode().put("type", type);
 	}
 

@@ -56,13 +56,13 @@ final class TypeSchemas {
 	 * the limit on the schema's size.
 	 */
 	AnswerSchema describe(Class<?> type) {
-		ObjectNode fitting = any();
+		ObjectNode fitting = schemaAllowingAnything();
 		if (ClassUtils.isVoidType(type)) {
 			return new AnswerSchema(fitting.putNull("default"));
 		}
 		for (int depth = 1; depth <= MAX_DEPTH; depth++) {
 			ObjectNode schema = describe(ResolvableType.forClass(type), depth);
-			if (!needsValue(type)) {
+			if (!requiresPayload(type)) {
 				allowNull(schema);
 			}
 			if (schema.toString().getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
@@ -77,7 +77,7 @@ final class TypeSchemas {
 	 * Whether a signal of this type must have a payload. Enums, booleans and the
 	 * application's own classes need one. Text, lists and other JDK types may be absent.
 	 */
-	static boolean needsValue(Class<?> type) {
+	static boolean requiresPayload(Class<?> type) {
 		return !ClassUtils.isVoidType(type) && !type.isArray()
 				&& (type.isEnum() || type == Boolean.class || !type.getName().startsWith("java."));
 	}
@@ -91,52 +91,52 @@ final class TypeSchemas {
 			if (scalar != null) {
 				return scalar;
 			}
-			return (depth > 0) ? container(type, depth - 1) : any();
+			return (depth > 0) ? containerSchema(type, depth - 1) : schemaAllowingAnything();
 		}
 		catch (RuntimeException | LinkageError ex) {
 			// The application's serializers may throw here. The schema only serves an
 			// input form, so that must not fail the job.
 			logger.debug("Could not describe {}; its answers are typed as JSON", type, ex);
-			return any();
+			return schemaAllowingAnything();
 		}
 	}
 
-	private ObjectNode container(ResolvableType type, int depth) {
+	private ObjectNode containerSchema(ResolvableType type, int depth) {
 		Class<?> raw = type.toClass();
 		boolean standard = raw.getName().startsWith("java.");
 		if (raw.isArray() && raw != byte[].class && raw != char[].class) {
-			return ScalarSchemas.typed("array").set("items", describe(type.getComponentType(), depth));
+			return ScalarSchemas.schemaOfType("array").set("items", describe(type.getComponentType(), depth));
 		}
 		if (standard && Collection.class.isAssignableFrom(raw)) {
-			return ScalarSchemas.typed("array").set("items", describe(type.getGeneric(0), depth));
+			return ScalarSchemas.schemaOfType("array").set("items", describe(type.getGeneric(0), depth));
 		}
 		if (standard && Map.class.isAssignableFrom(raw)) {
-			return ScalarSchemas.typed("object")
+			return ScalarSchemas.schemaOfType("object")
 				.set("additionalProperties", allowNull(describe(type.getGeneric(1), depth)));
 		}
 		List<PayloadMember> members = (standard) ? null : this.codec.members(type.getType());
-		return (members != null) ? object(type, members, depth) : anyOf(raw);
+		return (members != null) ? objectSchema(type, members, depth) : polymorphicSchema(raw);
 	}
 
 	// Describes a polymorphic class by the names of its subtypes. The annotations are the
 	// same in Jackson 2 and 3.
-	private static ObjectNode anyOf(Class<?> type) {
+	private static ObjectNode polymorphicSchema(Class<?> type) {
 		JsonTypeInfo info = type.getAnnotation(JsonTypeInfo.class);
 		JsonSubTypes subtypes = type.getAnnotation(JsonSubTypes.class);
 		if (info == null || subtypes == null || info.use() != JsonTypeInfo.Id.NAME
 				|| (info.include() != JsonTypeInfo.As.PROPERTY
 						&& info.include() != JsonTypeInfo.As.EXISTING_PROPERTY)) {
-			return any();
+			return schemaAllowingAnything();
 		}
-		return any().put("description",
+		return schemaAllowingAnything().put("description",
 				"an object whose \"%s\" is %s".formatted(
 						(info.property().isEmpty()) ? info.use().getDefaultPropertyName() : info.property(),
 						Arrays.stream(subtypes.value())
-							.map(TypeSchemas::name)
+							.map(TypeSchemas::subtypeName)
 							.collect(Collectors.joining("\" or \"", "\"", "\""))));
 	}
 
-	private static String name(JsonSubTypes.Type subtype) {
+	private static String subtypeName(JsonSubTypes.Type subtype) {
 		JsonTypeName own = subtype.value().getAnnotation(JsonTypeName.class);
 		String qualified = subtype.value().getName();
 		return Stream
@@ -146,15 +146,15 @@ final class TypeSchemas {
 			.orElse(qualified.substring(qualified.lastIndexOf('.') + 1));
 	}
 
-	private ObjectNode object(ResolvableType type, List<PayloadMember> members, int depth) {
-		ObjectNode schema = ScalarSchemas.typed("object").put("additionalProperties", false);
+	private ObjectNode objectSchema(ResolvableType type, List<PayloadMember> members, int depth) {
+		ObjectNode schema = ScalarSchemas.schemaOfType("object").put("additionalProperties", false);
 		ObjectNode properties = schema.putObject("properties");
 		ArrayNode required = schema.putArray("required");
-		Object empty = readEmpty(type);
+		Object empty = deserializeEmptyObject(type);
 		Set<MemberPresence> presences = EnumSet.noneOf(MemberPresence.class);
 		for (PayloadMember member : inDeclaredOrder(type.toClass(), members)) {
 			MemberPresence presence = MemberPresence.of(type.toClass(), member, empty);
-			ObjectNode property = member(member, depth);
+			ObjectNode property = memberSchema(member, depth);
 			properties.set(member.name(), property);
 			presences.add(presence);
 			if (presence == MemberPresence.REQUIRED) {
@@ -168,7 +168,7 @@ final class TypeSchemas {
 				: schema;
 	}
 
-	private ObjectNode member(PayloadMember member, int depth) {
+	private ObjectNode memberSchema(PayloadMember member, int depth) {
 		ObjectNode schema = describe(ResolvableType.forType(member.type()), depth);
 		if (member.description() != null) {
 			schema.put("description", member.description());
@@ -180,7 +180,7 @@ final class TypeSchemas {
 		return schema;
 	}
 
-	private @Nullable Object readEmpty(ResolvableType type) {
+	private @Nullable Object deserializeEmptyObject(ResolvableType type) {
 		try {
 			return this.codec.read("{}", type.getType());
 		}
@@ -208,7 +208,7 @@ final class TypeSchemas {
 		return schema;
 	}
 
-	private static ObjectNode any() {
+	private static ObjectNode schemaAllowingAnything() {
 		return JsonNodeFactory.instance.objectNode();
 	}
 

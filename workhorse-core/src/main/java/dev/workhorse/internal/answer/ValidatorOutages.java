@@ -16,7 +16,7 @@ final class ValidatorOutages {
 	 * The exception classes that indicate an outage. They are listed by name, because
 	 * some may not be on the class path.
 	 */
-	private static final Set<String> TYPES = Set.of("java.io.InterruptedIOException", "java.lang.InterruptedException",
+	private static final Set<String> OUTAGE_EXCEPTION_NAMES = Set.of("java.io.InterruptedIOException", "java.lang.InterruptedException",
 			"java.net.SocketException", "java.net.UnknownHostException", "java.net.http.HttpTimeoutException",
 			"java.sql.SQLRecoverableException", "java.sql.SQLTransientException",
 			"java.util.concurrent.TimeoutException", "org.springframework.beans.factory.BeanCreationException",
@@ -32,11 +32,11 @@ final class ValidatorOutages {
 	private ValidatorOutages() {
 	}
 
-	static boolean caused(Throwable failure) {
+	static boolean isOutage(Throwable failure) {
 		return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
 			.limit(MAX_CAUSES)
 			.flatMap((cause) -> Stream.<Class<?>>iterate(cause.getClass(), Objects::nonNull, Class::getSuperclass))
-			.anyMatch((type) -> TYPES.contains(type.getName()));
+			.anyMatch((type) -> OUTAGE_EXCEPTION_NAMES.contains(type.getName()));
 	}
 
 }

@@ -29,7 +29,7 @@ record ValueRule(JsonNode schema) {
 	boolean accepts(JsonNode value) {
 		if (this.schema.has("enum")) {
 			return Stream.concat(elements(this.schema.path("enum")), elements(this.schema.path("enumAliases")))
-				.anyMatch((choice) -> isChosen(choice, value));
+				.anyMatch((choice) -> matchesEnumValue(choice, value));
 		}
 		if (value.isNull()) {
 			return !this.schema.path("type").isTextual();
@@ -48,7 +48,7 @@ record ValueRule(JsonNode schema) {
 
 	String expected() {
 		if (this.schema.has("enum")) {
-			return listed(" or ",
+			return joinTruncated(" or ",
 					elements(this.schema.path("enum")).filter((choice) -> !choice.isNull()).map(JsonNode::toString));
 		}
 		return switch (type()) {
@@ -58,7 +58,7 @@ record ValueRule(JsonNode schema) {
 			case "string" -> format().map(TextFormat::expected).orElse("text");
 			case "array" -> "a list";
 			case "object" -> (this.schema.path("properties").isEmpty()) ? "an object" : "an object with the members "
-					+ listed(", ", this.schema.path("properties").properties().stream().map(ValueRule::member));
+					+ joinTruncated(", ", this.schema.path("properties").properties().stream().map(ValueRule::describeMember));
 			default -> "a JSON value";
 		};
 	}
@@ -66,7 +66,7 @@ record ValueRule(JsonNode schema) {
 	/**
 	 * Describe the kind of a refused value for a message, without quoting the value.
 	 */
-	String found(JsonNode value) {
+	String describeActualValue(JsonNode value) {
 		if (type().equals("integer") && isInteger(value)) {
 			return "outside %s to %s".formatted(this.schema.path("minimum"), this.schema.path("maximum"));
 		}
@@ -80,7 +80,7 @@ record ValueRule(JsonNode schema) {
 		};
 	}
 
-	private boolean isChosen(JsonNode choice, JsonNode value) {
+	private boolean matchesEnumValue(JsonNode choice, JsonNode value) {
 		return choice.equals(value) || (this.schema.path("enumIgnoresCase").asBoolean() && choice.isTextual()
 				&& value.isTextual() && choice.asText().equalsIgnoreCase(value.asText()));
 	}
@@ -103,12 +103,12 @@ record ValueRule(JsonNode schema) {
 				&& (!this.schema.has("maximum") || value.compareTo(this.schema.path("maximum").bigIntegerValue()) <= 0);
 	}
 
-	private static String member(Map.Entry<String, JsonNode> member) {
+	private static String describeMember(Map.Entry<String, JsonNode> member) {
 		return (member.getValue().has("enum"))
 				? "%s (%s)".formatted(member.getKey(), new ValueRule(member.getValue()).expected()) : member.getKey();
 	}
 
-	private static String listed(String separator, Stream<String> texts) {
+	private static String joinTruncated(String separator, Stream<String> texts) {
 		List<String> all = texts.toList();
 		if (all.size() <= MAX_LISTED) {
 			return String.join(separator, all);

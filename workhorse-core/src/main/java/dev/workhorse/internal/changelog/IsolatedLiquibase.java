@@ -30,19 +30,19 @@ public final class IsolatedLiquibase {
 	 */
 	public static final String OLDEST_VERSION = "4.20";
 
-	private static final ClassLoader LIBRARIES = IsolatedLiquibase.class.getClassLoader();
+	private static final ClassLoader LIBRARY_CLASS_LOADER = IsolatedLiquibase.class.getClassLoader();
 
 	/**
 	 * Class loaders with a copy of Liquibase that no run is using. They are reused,
 	 * because loading a copy takes about a second.
 	 */
-	private static final Deque<SoftReference<ClassLoader>> idleCopies = new ConcurrentLinkedDeque<>();
+	private static final Deque<SoftReference<ClassLoader>> idleClassLoaders = new ConcurrentLinkedDeque<>();
 
 	private IsolatedLiquibase() {
 	}
 
 	public static boolean isPresent() {
-		return ClassUtils.isPresent("liquibase.Liquibase", LIBRARIES);
+		return ClassUtils.isPresent("liquibase.Liquibase", LIBRARY_CLASS_LOADER);
 	}
 
 	/**
@@ -64,29 +64,29 @@ public final class IsolatedLiquibase {
 		if (NativeDetector.inNativeImage()) {
 			// A native image cannot load a second copy of the classes. A new thread at
 			// least gets its own Liquibase root scope.
-			runOnNewThread(LIBRARIES, () -> new LiquibaseUpdate(run, connection).call());
+			runOnNewThread(LIBRARY_CLASS_LOADER, () -> new LiquibaseUpdate(run, connection).call());
 			return;
 		}
 		ClassLoader copy = takeCopy();
 		try {
 			runOnNewThread(copy,
-					() -> ((Callable<?>) copy.loadClass(LiquibaseClassLoader.UPDATE)
+					() -> ((Callable<?>) copy.loadClass(LiquibaseClassLoader.UPDATE_CLASS_NAME)
 						.getConstructor(ChangelogRun.class, Connection.class)
 						.newInstance(run, connection)).call());
 		}
 		finally {
-			idleCopies.push(new SoftReference<>(copy));
+			idleClassLoaders.push(new SoftReference<>(copy));
 		}
 	}
 
 	private static ClassLoader takeCopy() {
-		for (SoftReference<ClassLoader> idle = idleCopies.poll(); idle != null; idle = idleCopies.poll()) {
+		for (SoftReference<ClassLoader> idle = idleClassLoaders.poll(); idle != null; idle = idleClassLoaders.poll()) {
 			ClassLoader copy = idle.get();
 			if (copy != null) {
 				return copy;
 			}
 		}
-		return new LiquibaseClassLoader(LIBRARIES);
+		return new LiquibaseClassLoader(LIBRARY_CLASS_LOADER);
 	}
 
 	// The wait ignores interrupts, because the new thread is still using the caller's

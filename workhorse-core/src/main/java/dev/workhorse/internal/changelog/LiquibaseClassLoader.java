@@ -15,15 +15,15 @@ import java.util.List;
  */
 final class LiquibaseClassLoader extends ClassLoader {
 
-	static final String UPDATE = LiquibaseClassLoader.class.getPackageName() + ".LiquibaseUpdate";
+	static final String UPDATE_CLASS_NAME = LiquibaseClassLoader.class.getPackageName() + ".LiquibaseUpdate";
 
-	private static final String SERVICES = "META-INF/services/liquibase.";
+	private static final String SERVICE_FILE_PREFIX = "META-INF/services/liquibase.";
 
 	/**
 	 * The service file that registers Liquibase's readers of system properties and
 	 * environment variables.
 	 */
-	private static final String SETTINGS = SERVICES + "configuration.ConfigurationValueProvider";
+	private static final String CONFIGURATION_PROVIDERS_FILE = SERVICE_FILE_PREFIX + "configuration.ConfigurationValueProvider";
 
 	private static final String CORE_CLASS = "liquibase/Liquibase.class";
 
@@ -33,16 +33,16 @@ final class LiquibaseClassLoader extends ClassLoader {
 
 	@Override
 	protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-		if (!name.startsWith("liquibase.") && !name.startsWith(UPDATE)) {
+		if (!name.startsWith("liquibase.") && !name.startsWith(UPDATE_CLASS_NAME)) {
 			return super.loadClass(name, resolve);
 		}
 		synchronized (getClassLoadingLock(name)) {
 			Class<?> loaded = findLoadedClass(name);
-			return (loaded != null) ? loaded : copy(name);
+			return (loaded != null) ? loaded : defineCopyOfClass(name);
 		}
 	}
 
-	private Class<?> copy(String name) throws ClassNotFoundException {
+	private Class<?> defineCopyOfClass(String name) throws ClassNotFoundException {
 		try (InputStream file = getParent().getResourceAsStream(name.replace('.', '/') + ".class")) {
 			if (file == null) {
 				throw new ClassNotFoundException(name);
@@ -57,11 +57,11 @@ final class LiquibaseClassLoader extends ClassLoader {
 
 	@Override
 	public Enumeration<URL> getResources(String name) throws IOException {
-		if (name.equals(SETTINGS)) {
+		if (name.equals(CONFIGURATION_PROVIDERS_FILE)) {
 			return Collections.emptyEnumeration();
 		}
 		List<URL> found = Collections.list(super.getResources(name));
-		if (name.startsWith(SERVICES)) {
+		if (name.startsWith(SERVICE_FILE_PREFIX)) {
 			String core = String.valueOf(getResource(CORE_CLASS)).replace(CORE_CLASS, name);
 			found.removeIf((url) -> !url.toString().equals(core));
 		}

@@ -85,11 +85,11 @@ public final class LiquibaseUpdate implements Callable<ChangelogRun> {
 	}
 
 	private void update() throws LiquibaseException {
-		Database database = DatabaseFactory.getInstance().findCorrectDatabaseImplementation(new RecordingConnection());
+		Database database = DatabaseFactory.getInstance().findCorrectDatabaseImplementation(new CommitDeferringConnection());
 		database.setLiquibaseSchemaName(this.run.tables().schema());
 		database.setDatabaseChangeLogTableName(this.run.tables().log());
 		database.setDatabaseChangeLogLockTableName(this.run.tables().lock());
-		try (Liquibase liquibase = new Liquibase(this.run.path(), new OneFile(), database)) {
+		try (Liquibase liquibase = new Liquibase(this.run.path(), new SingleFileAccessor(), database)) {
 			liquibase.setChangeExecListener(new Listener());
 			// Pass a random context, because Liquibase caches "nothing to do" by database
 			// and contexts, and would skip other files and schemas. Workhorse's change
@@ -103,9 +103,9 @@ public final class LiquibaseUpdate implements Callable<ChangelogRun> {
 	 * commit them separately. If a node died in between, every later start would repeat
 	 * the change and fail.
 	 */
-	private final class RecordingConnection extends JdbcConnection {
+	private final class CommitDeferringConnection extends JdbcConnection {
 
-		RecordingConnection() {
+		CommitDeferringConnection() {
 			super(LiquibaseUpdate.this.connection);
 		}
 
@@ -170,12 +170,12 @@ public final class LiquibaseUpdate implements Callable<ChangelogRun> {
 
 	}
 
-	private final class OneFile extends AbstractResourceAccessor {
+	private final class SingleFileAccessor extends AbstractResourceAccessor {
 
 		@Override
 		public List<Resource> getAll(String path) {
 			ChangelogRun file = LiquibaseUpdate.this.run;
-			return (path.equals(file.path())) ? List.of(new Text(path, file.sql())) : List.of();
+			return (path.equals(file.path())) ? List.of(new InMemoryResource(path, file.sql())) : List.of();
 		}
 
 		@Override
@@ -194,11 +194,11 @@ public final class LiquibaseUpdate implements Callable<ChangelogRun> {
 
 	}
 
-	private static final class Text extends AbstractResource {
+	private static final class InMemoryResource extends AbstractResource {
 
 		private final String text;
 
-		Text(String path, String text) {
+		InMemoryResource(String path, String text) {
 			super(path, URI.create("classpath:" + path));
 			this.text = text;
 		}

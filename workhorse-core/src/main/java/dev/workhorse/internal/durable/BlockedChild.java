@@ -22,14 +22,14 @@ record BlockedChild(String name, String queue, UUID keyOwnerId, boolean keyOwner
 	 * How long to wait before checking again whether the ancestor that holds the child's
 	 * concurrency key now waits for the child, which would be a deadlock.
 	 */
-	static final Duration RECHECK = Duration.ofSeconds(10);
+	static final Duration DEADLOCK_RECHECK_DELAY = Duration.ofSeconds(10);
 
 	static BlockedChild read(ResultSet row, int index) throws SQLException {
 		return new BlockedChild(row.getString("child_name"), row.getString("queue"),
 				row.getObject("holder_id", UUID.class), row.getBoolean("waits"));
 	}
 
-	void refuseEndlessWait() {
+	void throwIfDeadlocked() {
 		if (this.keyOwnerWaits) {
 			throw new PermanentFailureException(("Cannot wait for child '%s': it cannot start until job %s ends, which "
 					+ "holds its concurrency key in the ordered queue '%s'; give the child another key or queue, "

@@ -33,7 +33,7 @@ public final class CancelChildren {
 	 * @param jdbc takes part in the transaction that ended the parents
 	 * @param parents the jobs that were cancelled or superseded
 	 */
-	public static void of(SchemaJdbc jdbc, Collection<UUID> parents) {
+	public static void cancelChildrenOf(SchemaJdbc jdbc, Collection<UUID> parents) {
 		Collection<UUID> level = parents;
 		// Cancel one generation at a time. A running child is only asked to cancel and is
 		// not returned here, so its own children are cancelled after it has ended.
@@ -47,11 +47,11 @@ public final class CancelChildren {
 	 * Cancel the children of jobs that were asked to cancel while they ran, and have
 	 * ended since.
 	 */
-	public static void ofEndedParents(SchemaJdbc jdbc) {
+	public static void cancelChildrenOfEndedParents(SchemaJdbc jdbc) {
 		jdbc.inTransaction(() -> {
 			List<UUID> parents = jdbc.query(TAKE_ENDED_PARENTS, new MapSqlParameterSource("max_rows", MAX_PARENTS),
 					(row, index) -> row.getObject("job_id", UUID.class));
-			of(jdbc, parents);
+			cancelChildrenOf(jdbc, parents);
 			return parents;
 		});
 	}

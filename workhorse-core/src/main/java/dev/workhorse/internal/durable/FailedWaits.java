@@ -23,7 +23,7 @@ public final class FailedWaits {
 	 * How many of the first entries in {@link #failures} the handler has continued past,
 	 * by reaching a further step.
 	 */
-	private int passed;
+	private int failuresContinuedPast;
 
 	/**
 	 * Record that a wait has timed out or found a failed child, and return the exception
@@ -38,8 +38,8 @@ public final class FailedWaits {
 	 * Record that the handler has continued past all waits that have failed so far.
 	 * Called when it reaches any step except a wait for child jobs.
 	 */
-	synchronized void moveOn() {
-		this.passed = this.failures.size();
+	synchronized void markHandlerContinued() {
+		this.failuresContinuedPast = this.failures.size();
 	}
 
 	/**
@@ -49,7 +49,7 @@ public final class FailedWaits {
 	 * @param error the exception that ended the attempt
 	 * @param stored the JSON of the error, to which the members are added
 	 */
-	public synchronized void describe(Throwable error, ObjectNode stored) {
+	public synchronized void addToErrorJson(Throwable error, ObjectNode stored) {
 		if (this.failures.isEmpty()) {
 			return;
 		}
@@ -59,7 +59,7 @@ public final class FailedWaits {
 		for (int i = 0; i < this.failures.size(); i++) {
 			Failure failure = this.failures.get(i);
 			boolean rethrown = Causes.isOrWraps(error, failure.exception());
-			if (i < this.passed && !rethrown) {
+			if (i < this.failuresContinuedPast && !rethrown) {
 				failure.steps().forEach(caught::add);
 				continue;
 			}

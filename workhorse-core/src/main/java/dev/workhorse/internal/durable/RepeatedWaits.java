@@ -18,21 +18,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class RepeatedWaits {
 
-	private static final int MAX_SLEEPS = 10;
+	private static final int MAX_SLEEP_REPEATS = 10;
 
-	private static final int MAX_EVENTS = 100_000;
+	private static final int MAX_EVENT_WAIT_REPEATS = 100_000;
 
-	private static final String CURE = "give each wait its own name, for example by adding the loop's counter";
+	private static final String ADVICE = "give each wait its own name, for example by adding the loop's counter";
 
 	private final UUID jobId;
 
-	private final Map<String, Integer> passes = new HashMap<>();
+	private final Map<String, Integer> timesReachedByWait = new HashMap<>();
 
 	/**
 	 * The names of the steps that the handler has reached since it first came to the same
 	 * finished wait twice. {@code null} until that happens.
 	 */
-	private @Nullable Set<String> reached;
+	private @Nullable Set<String> stepsSinceFirstRepeat;
 
 	RepeatedWaits(UUID jobId) {
 		this.jobId = jobId;
@@ -42,9 +42,9 @@ final class RepeatedWaits {
 	 * Record that the handler has reached a step. A new step name shows that a loop makes
 	 * progress, so it resets the counts of repeated waits.
 	 */
-	void reach(String name) {
-		if (this.reached != null && this.reached.add(name)) {
-			this.passes.clear();
+	void onStepReached(String name) {
+		if (this.stepsSinceFirstRepeat != null && this.stepsSinceFirstRepeat.add(name)) {
+			this.timesReachedByWait.clear();
 		}
 	}
 
@@ -52,15 +52,15 @@ final class RepeatedWaits {
 	 * Count that the handler has reached a sleep or event wait that has already ended,
 	 * and throw if it has reached the same one too often.
 	 */
-	void pass(Step wait) {
-		int count = this.passes.merge(wait.name(), 1, Integer::sum);
+	void onFinishedWaitReached(Step wait) {
+		int count = this.timesReachedByWait.merge(wait.name(), 1, Integer::sum);
 		boolean sleep = wait.kind() == StepKind.SLEEP;
-		if (count == 2 && this.reached == null) {
-			this.reached = new HashSet<>(Set.of(wait.name()));
+		if (count == 2 && this.stepsSinceFirstRepeat == null) {
+			this.stepsSinceFirstRepeat = new HashSet<>(Set.of(wait.name()));
 		}
-		if (count > ((sleep) ? MAX_SLEEPS : MAX_EVENTS)) {
+		if (count > ((sleep) ? MAX_SLEEP_REPEATS : MAX_EVENT_WAIT_REPEATS)) {
 			throw new StepMismatchException("Job %s reached the step '%s' %,d times, but it waits only once; %s"
-				.formatted(this.jobId, wait.name(), count, CURE));
+				.formatted(this.jobId, wait.name(), count, ADVICE));
 		}
 	}
 

@@ -21,7 +21,7 @@ public final class CountedSteps extends AbstractMap<String, Step> {
 	}
 
 	public void install(JobContext job) {
-		((StepContext) job).stepRecord().keepIn(this);
+		((StepContext) job).stepRecord().useMapForTesting(this);
 	}
 
 	public long visited() {

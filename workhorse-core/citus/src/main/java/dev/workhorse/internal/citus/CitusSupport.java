@@ -39,12 +39,12 @@ public final class CitusSupport implements DistributedSchemas {
 
 	static final SqlStatement PROBE = SqlStatement.load(CitusSupport.class, "probe.sql");
 
-	private static final String TESTED_VERSION = "13.2";
+	private static final String TESTED_CITUS_VERSION = "13.2";
 
 	/** The SQL states of lost connections, exhausted resources and shutdowns. */
-	private static final Pattern OUTAGE = Pattern.compile("(08|53|57)...");
+	private static final Pattern OUTAGE_SQL_STATES = Pattern.compile("(08|53|57)...");
 
-	private final Set<String> reportedVersions = ConcurrentHashMap.newKeySet();
+	private final Set<String> warnedCitusVersions = ConcurrentHashMap.newKeySet();
 
 	@Override
 	public StatementForm formFor(String schema) {
@@ -56,31 +56,31 @@ public final class CitusSupport implements DistributedSchemas {
 		Installation.allowChanges(transaction);
 	}
 
-	private static void checkName(String schema) {
+	private static void requireValidSchemaName(String schema) {
 		if (!SchemaName.isValid(schema)) {
 			throw new InvalidRequestException("schema", SchemaName.RULE, "'" + schema + "'");
 		}
 	}
 
 	public void upgrade(DataSource coordinator, String schema) {
-		checkName(schema);
+		requireValidSchemaName(schema);
 		SchemaJdbc jdbc = new SchemaJdbc(new ScriptConnections(new OwnConnections(coordinator)), schema);
-		change(jdbc, () -> {
+		changeSchemaInTransaction(jdbc, () -> {
 			Installation.lock(jdbc.template(), schema);
 			Installation.allowChanges(jdbc.template());
 			Distribution.upgrade(jdbc.template(), schema, JobSchema.VERSION);
 			return Installation.apply(jdbc.template(), schema);
 		});
-		probe(jdbc);
+		verifyShardAccess(jdbc);
 	}
 
 	public void distribute(DataSource coordinator, String schema) {
-		checkName(schema);
+		requireValidSchemaName(schema);
 		DataSource dataSource = new OwnConnections(coordinator);
 		SchemaJdbc jdbc = new SchemaJdbc(dataSource, schema);
 		new JobSchema(dataSource, schema, true).validateVersion();
 		if (!Distribution.isDistributed(jdbc.template(), schema)) {
-			change(jdbc, () -> {
+			changeSchemaInTransaction(jdbc, () -> {
 				Installation.allowChanges(jdbc.template());
 				return jdbc.template().queryForList("select citus_schema_distribute(to_regnamespace(?))", schema);
 			});
@@ -91,14 +91,14 @@ public final class CitusSupport implements DistributedSchemas {
 	@Override
 	public void migrate(DataSource dataSource, String schema) {
 		SchemaJdbc jdbc = new SchemaJdbc(dataSource, schema);
-		int changes = change(jdbc, () -> Installation.apply(jdbc.template(), schema));
+		int changes = changeSchemaInTransaction(jdbc, () -> Installation.apply(jdbc.template(), schema));
 		if (changes > 0) {
 			logger.info("Prepared distributed schema '{}' with {} changes", schema, changes);
 		}
-		probe(jdbc);
+		verifyShardAccess(jdbc);
 	}
 
-	private static <T> T change(SchemaJdbc jdbc, Supplier<T> work) {
+	private static <T> T changeSchemaInTransaction(SchemaJdbc jdbc, Supplier<T> work) {
 		try {
 			return jdbc.inTransaction(work);
 		}
@@ -117,10 +117,10 @@ public final class CitusSupport implements DistributedSchemas {
 					+ "set workhorse.schema.mode=migrate, or call CitusSchemas.distribute as its owner")
 				.formatted(schema), null);
 		}
-		probe(jdbc);
+		verifyShardAccess(jdbc);
 	}
 
-	private void probe(SchemaJdbc jdbc) {
+	private void verifyShardAccess(SchemaJdbc jdbc) {
 		warnOfUntestedVersion(jdbc.template());
 		String isolation = isolationOnShard(jdbc);
 		if (!isolation.equals("read committed")) {
@@ -138,13 +138,13 @@ public final class CitusSupport implements DistributedSchemas {
 		}
 		catch (DataAccessException ex) {
 			if (ex.getRootCause() instanceof IOException || (ex.getRootCause() instanceof SQLException cause
-					&& OUTAGE.matcher(String.valueOf(cause.getSQLState())).matches())) {
+					&& OUTAGE_SQL_STATES.matcher(String.valueOf(cause.getSQLState())).matches())) {
 				throw ex;
 			}
 			throw new SchemaException(
 					("Cannot use the shards of schema '%s' by name: %s; check that the user may read and "
 							+ "write all its tables, and that Citus is version %s")
-						.formatted(jdbc.schema(), DatabaseFailure.cause(ex), TESTED_VERSION),
+						.formatted(jdbc.schema(), DatabaseFailure.cause(ex), TESTED_CITUS_VERSION),
 					ex);
 		}
 	}
@@ -152,11 +152,11 @@ public final class CitusSupport implements DistributedSchemas {
 	private void warnOfUntestedVersion(JdbcTemplate jdbc) {
 		for (String version : jdbc.queryForList("select extversion from pg_extension where extname = 'citus'",
 				String.class)) {
-			if (!version.startsWith(TESTED_VERSION + "-") && this.reportedVersions.add(version)) {
+			if (!version.startsWith(TESTED_CITUS_VERSION + "-") && this.warnedCitusVersions.add(version)) {
 				SetupWarnings.shared()
 					.report(SetupWarning.UNSUPPORTED_VERSION,
 							"Workhorse was tested with Citus {}, not {}; run its cluster tests before you move a job store",
-							TESTED_VERSION, version);
+							TESTED_CITUS_VERSION, version);
 			}
 		}
 	}

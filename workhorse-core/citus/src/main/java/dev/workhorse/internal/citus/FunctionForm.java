@@ -20,7 +20,7 @@ final class FunctionForm implements StatementForm {
 
 	private final String schema;
 
-	private volatile @Nullable StatementForm known;
+	private volatile @Nullable StatementForm detectedForm;
 
 	FunctionForm(String schema) {
 		this.schema = schema;
@@ -28,7 +28,7 @@ final class FunctionForm implements StatementForm {
 
 	@Override
 	public SqlStatement of(SqlStatement statement, JdbcTemplate jdbc) {
-		StatementForm form = this.known;
+		StatementForm form = this.detectedForm;
 		if (form == null) {
 			SchemaFunctions functions = new SchemaFunctions(jdbc, this.schema);
 			if (functions.isEmpty()) {
@@ -36,14 +36,14 @@ final class FunctionForm implements StatementForm {
 				// distributed one, so check again at the next statement.
 				return statement.inSchema(this.schema);
 			}
-			form = Distribution.isDistributed(jdbc, this.schema) ? calls(functions.writers())
+			form = Distribution.isDistributed(jdbc, this.schema) ? asFunctionCalls(functions.writers())
 					: (plain, connection) -> plain.inSchema(this.schema);
-			this.known = form;
+			this.detectedForm = form;
 		}
 		return form.of(statement, jdbc);
 	}
 
-	private StatementForm calls(Pattern writers) {
+	private StatementForm asFunctionCalls(Pattern writers) {
 		Map<SqlStatement, SqlStatement> calls = new ConcurrentHashMap<>();
 		return (statement, jdbc) -> {
 			SqlStatement call = calls.get(statement);

@@ -45,14 +45,14 @@ final class Installation {
 	 * copies a function to the data nodes with its grants, but does not revoke the
 	 * default grant to {@code public}.
 	 */
-	private static final String FIND_REVOCATIONS = """
+	private static final String BUILD_REVOKE_STATEMENTS = """
 			select format('revoke execute on function %s from public', cast(oid as regprocedure))
 			from pg_proc
 			where pronamespace = to_regnamespace(?) and proname = any (?)
 			and prosecdef and not has_function_privilege('public', oid, 'execute')
 			""";
 
-	private static final String FIND_IDENTITIES = """
+	private static final String FIND_IDENTITY_COLUMNS = """
 			select relname, attname, pg_get_serial_sequence(cast(cast(attrelid as regclass) as text), attname) as sequence,
 			exists (select from pg_trigger where tgrelid = attrelid and tgname = ? || attname) as has_trigger
 			from pg_attribute
@@ -60,7 +60,7 @@ final class Installation {
 			where relnamespace = to_regnamespace(?) and relname = any (?) and attidentity <> ''
 			""";
 
-	private static final String FIND_HASHES = """
+	private static final String FIND_FUNCTION_HASHES = """
 			select left(split_part(prosrc, ?, 2), 32) from pg_proc where pronamespace = to_regnamespace(?)
 			""";
 
@@ -72,17 +72,17 @@ final class Installation {
 
 	private final String schema;
 
-	private final String[] ownNames = SchemaFunctions.OWN_NAMES.toArray(String[]::new);
+	private final String[] workhorseObjectNames = SchemaFunctions.OWN_NAMES.toArray(String[]::new);
 
-	private final Set<String> installed;
+	private final Set<String> installedFunctionHashes;
 
 	private final List<String> changes = new ArrayList<>();
 
 	private Installation(JdbcTemplate jdbc, String schema) {
 		this.jdbc = jdbc;
 		this.schema = schema;
-		this.installed = new HashSet<>(
-				jdbc.queryForList(FIND_HASHES, String.class, GeneratedFunction.HASH_PREFIX, schema));
+		this.installedFunctionHashes = new HashSet<>(
+				jdbc.queryForList(FIND_FUNCTION_HASHES, String.class, GeneratedFunction.HASH_PREFIX, schema));
 	}
 
 	/**
@@ -111,18 +111,18 @@ final class Installation {
 	}
 
 	static List<String> pending(JdbcTemplate jdbc, String schema) {
-		return new Installation(jdbc, schema).compare();
+		return new Installation(jdbc, schema).findPendingChanges();
 	}
 
-	private List<String> compare() {
-		Map<String, String> shards = byName(FIND_SHARDS);
+	private List<String> findPendingChanges() {
+		Map<String, String> shards = queryAsMap(FIND_SHARDS);
 		List<String> localFunctions = this.jdbc.queryForList(FIND_LOCAL_FUNCTIONS, String.class, this.schema,
-				this.ownNames);
+				this.workhorseObjectNames);
 		// Restrict the search path, so that PostgreSQL prints every name in a definition
 		// with its schema.
 		this.jdbc.execute("set local search_path = pg_catalog");
 		SchemaFunctions functions = new SchemaFunctions(this.jdbc, this.schema);
-		ShardNames names = new ShardNames(this.schema, shards, byName(FIND_VIEWS), functions);
+		ShardNames names = new ShardNames(this.schema, shards, queryAsMap(FIND_VIEWS), functions);
 		ShardFunctions writer = new ShardFunctions(names);
 		for (SchemaFunctions.Stored function : functions.all()) {
 			if (localFunctions.contains(function.name())) {
@@ -133,60 +133,60 @@ final class Installation {
 			// Skip "security definer" functions: shards do not need them, and everyone
 			// could execute a copy.
 			if (names.isCopied(function.name()) && !function.runsAsOwner()) {
-				require(function.trigger() ? writer.adaptTrigger(function) : writer.copy(function));
+				addIfNotInstalled(function.trigger() ? writer.adaptTrigger(function) : writer.copy(function));
 			}
 
 		}
-		this.changes.addAll(this.jdbc.queryForList(FIND_REVOCATIONS, String.class, this.schema,
+		this.changes.addAll(this.jdbc.queryForList(BUILD_REVOKE_STATEMENTS, String.class, this.schema,
 				localFunctions.toArray(String[]::new)));
-		require(writer.terminate());
+		addIfNotInstalled(writer.terminateSessionFunction());
 		for (SqlStatement statement : Statements.ALL) {
-			require(StatementFunction.of(statement, this.jdbc, this.schema).define(names));
+			addIfNotInstalled(StatementFunction.of(statement, this.jdbc, this.schema).define(names));
 		}
-		requireIdentities(names, writer);
-		requireMovableChangelog();
+		addIdentityColumnTriggers(names, writer);
+		addChangelogReplicaIdentity();
 		return this.changes;
 	}
 
-	private void require(GeneratedFunction function) {
-		if (!this.installed.contains(function.hash())) {
+	private void addIfNotInstalled(GeneratedFunction function) {
+		if (!this.installedFunctionHashes.contains(function.hash())) {
 			this.changes.add(function.sql());
 		}
 	}
 
-	private void requireIdentities(ShardNames names, ShardFunctions writer) {
-		this.jdbc.query(FIND_IDENTITIES, (row) -> {
+	private void addIdentityColumnTriggers(ShardNames names, ShardFunctions writer) {
+		this.jdbc.query(FIND_IDENTITY_COLUMNS, (row) -> {
 			String table = row.getString("relname");
 			String column = row.getString("attname");
 			String function = "fill_" + table + "_" + column;
-			require(writer.fillIdentity(function, column, row.getString("sequence")));
+			addIfNotInstalled(writer.identityTriggerFunction(function, column, row.getString("sequence")));
 			if (!row.getBoolean("has_trigger")) {
 				this.changes.add("create trigger %s before insert on %s.%s for each row execute function %s()"
 					.formatted(ShardNames.PREFIX + column, SchemaName.inSql(this.schema), table,
-							names.generated(function)));
+							names.generatedFunctionName(function)));
 			}
-		}, ShardNames.PREFIX, this.schema, this.ownNames);
+		}, ShardNames.PREFIX, this.schema, this.workhorseObjectNames);
 	}
 
 	// Citus needs a replica identity to move a table, and Liquibase's table has no
 	// primary key. In a shared schema the table belongs to the application, so it is left
 	// alone.
-	private void requireMovableChangelog() {
+	private void addChangelogReplicaIdentity() {
 		String table = SchemaName.inSql(this.schema) + ".databasechangelog";
-		if (isTrue(LACKS_REPLICA_IDENTITY + " and has_table_privilege(to_regclass(?), 'select')", table, table)
-				&& isTrue("select bool_and(author = 'workhorse') from " + table)) {
+		if (queryIsTrue(LACKS_REPLICA_IDENTITY + " and has_table_privilege(to_regclass(?), 'select')", table, table)
+				&& queryIsTrue("select bool_and(author = 'workhorse') from " + table)) {
 			this.changes.add("alter table " + table + " replica identity full");
 		}
 	}
 
-	private boolean isTrue(String query, Object... values) {
+	private boolean queryIsTrue(String query, Object... values) {
 		return Boolean.TRUE.equals(this.jdbc.queryForObject(query, Boolean.class, values));
 	}
 
-	private Map<String, String> byName(String query) {
+	private Map<String, String> queryAsMap(String query) {
 		Map<String, String> found = new HashMap<>();
 		RowCallbackHandler add = (row) -> found.put(row.getString(1), row.getString(2));
-		this.jdbc.query(query, add, this.schema, this.ownNames);
+		this.jdbc.query(query, add, this.schema, this.workhorseObjectNames);
 		return found;
 	}
 

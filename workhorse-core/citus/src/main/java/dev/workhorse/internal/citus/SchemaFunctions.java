@@ -28,7 +28,7 @@ final class SchemaFunctions {
 	 * transactions. Neither does a session-level advisory lock, which the SQL function
 	 * {@code end_transactions} takes only to test whether another session holds it.
 	 */
-	private static final String WRITES = "\\b(insert|update|delete|merge|share|pg_\\w*advisory_xact_\\w+)\\b";
+	private static final String WRITE_OR_LOCK_REGEX = "\\b(insert|update|delete|merge|share|pg_\\w*advisory_xact_\\w+)\\b";
 
 	private static final String FIND_FUNCTIONS = """
 			select proname, prosrc, pg_get_functiondef(oid) as definition, prorettype = to_regtype('trigger') as is_trigger,
@@ -60,7 +60,7 @@ final class SchemaFunctions {
 	 * function.
 	 */
 	Pattern writers() {
-		return Pattern.compile(WRITES + "|" + callsOf(containingOrCalling(WRITES)));
+		return Pattern.compile(WRITE_OR_LOCK_REGEX + "|" + regexForCallsTo(containingOrCalling(WRITE_OR_LOCK_REGEX)));
 	}
 
 	/**
@@ -73,20 +73,20 @@ final class SchemaFunctions {
 			.collect(Collectors.toMap(Stored::name, (function) -> SqlText.withoutComments(function.definition()),
 					(first, second) -> first + "\n" + second));
 		Set<String> names = new HashSet<>();
-		Set<String> found = containing(regex, code);
+		Set<String> found = functionsMatching(regex, code);
 		while (names.addAll(found)) {
 			code.keySet().removeAll(found);
-			found = containing(callsOf(found), code);
+			found = functionsMatching(regexForCallsTo(found), code);
 		}
 		return names;
 	}
 
-	private static Set<String> containing(String regex, Map<String, String> code) {
+	private static Set<String> functionsMatching(String regex, Map<String, String> code) {
 		Predicate<String> matches = Pattern.compile(regex).asPredicate();
 		return code.keySet().stream().filter((name) -> matches.test(code.get(name))).collect(Collectors.toSet());
 	}
 
-	private static String callsOf(Set<String> functions) {
+	private static String regexForCallsTo(Set<String> functions) {
 		return "\\.(" + String.join("|", functions) + ")\\(";
 	}
 

@@ -6,9 +6,9 @@ package dev.workhorse.internal.citus;
  */
 final class ShardFunctions {
 
-	private static final String ORIGINAL = "\n-- original\n";
+	private static final String ORIGINAL_SOURCE_START = "\n-- original\n";
 
-	private static final String END_OF_ORIGINAL = "\n; end -- of the original";
+	private static final String ORIGINAL_SOURCE_END = "\n; end -- of the original";
 
 	private final ShardNames names;
 
@@ -24,9 +24,9 @@ final class ShardFunctions {
 	GeneratedFunction copy(SchemaFunctions.Stored function) {
 		String header = header(function);
 		int result = header.indexOf("\n RETURNS ");
-		String parameters = this.names.inParameters(header.substring(header.indexOf('('), result));
-		return new GeneratedFunction(this.names.generated(function.name()) + parameters + header.substring(result),
-				this.names.inFunction(function.body()));
+		String parameters = this.names.rewriteParameters(header.substring(header.indexOf('('), result));
+		return new GeneratedFunction(this.names.generatedFunctionName(function.name()) + parameters + header.substring(result),
+				this.names.rewriteFunctionBody(function.body()));
 	}
 
 	/**
@@ -35,12 +35,12 @@ final class ShardFunctions {
 	 */
 	GeneratedFunction adaptTrigger(SchemaFunctions.Stored function) {
 		String source = function.body();
-		if (source.contains(ORIGINAL)) {
-			source = source.substring(source.indexOf(ORIGINAL) + ORIGINAL.length(), source.indexOf(END_OF_ORIGINAL));
+		if (source.contains(ORIGINAL_SOURCE_START)) {
+			source = source.substring(source.indexOf(ORIGINAL_SOURCE_START) + ORIGINAL_SOURCE_START.length(), source.indexOf(ORIGINAL_SOURCE_END));
 		}
 		source = source.strip().replaceFirst(";$", "");
 		return new GeneratedFunction(header(function), "begin\nif tg_table_name ~ '_[0-9]+$' then\n"
-				+ this.names.inFunction(source) + ";\nend if;" + ORIGINAL + source + END_OF_ORIGINAL);
+				+ this.names.rewriteFunctionBody(source) + ";\nend if;" + ORIGINAL_SOURCE_START + source + ORIGINAL_SOURCE_END);
 	}
 
 	private static String header(SchemaFunctions.Stored function) {
@@ -54,9 +54,9 @@ final class ShardFunctions {
 	 * sequence. So the id's high bits are the current time, and only its low bits come
 	 * from the sequence.
 	 */
-	GeneratedFunction fillIdentity(String name, String column, String sequence) {
+	GeneratedFunction identityTriggerFunction(String name, String column, String sequence) {
 		return new GeneratedFunction(
-				this.names.generated(name)
+				this.names.generatedFunctionName(name)
 						+ "() returns trigger language plpgsql security definer set search_path = pg_catalog, pg_temp",
 				"""
 						begin
@@ -71,9 +71,9 @@ final class ShardFunctions {
 	 * client's session on whose behalf it runs. The client's session would otherwise keep
 	 * its locks on other nodes and block shard moves.
 	 */
-	GeneratedFunction terminate() {
+	GeneratedFunction terminateSessionFunction() {
 		return new GeneratedFunction(
-				this.names.generated("terminate") + "(holder integer) returns boolean language plpgsql",
+				this.names.generatedFunctionName("terminate") + "(holder integer) returns boolean language plpgsql",
 				"""
 						declare
 						origin bigint := (select substring(application_name from '^citus_internal gpid=([0-9]+)') from pg_catalog.pg_stat_get_activity(holder));

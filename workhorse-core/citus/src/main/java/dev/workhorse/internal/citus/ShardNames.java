@@ -24,7 +24,7 @@ final class ShardNames {
 	 */
 	static final String PREFIX = "whc_";
 
-	static final String TERMINATE = "pg_terminate_backend";
+	static final String TERMINATE_BACKEND_FUNCTION = "pg_terminate_backend";
 
 	/**
 	 * Matches the text after a table name if that text is an alias instead of a keyword.
@@ -34,13 +34,13 @@ final class ShardNames {
 				+ "group|having|window|order|limit|offset|fetch|for|union|intersect|except|returning|tablesample|select|"
 				+ "with|values|default|overriding|into|loop)\\b)[a-z_]", Pattern.CASE_INSENSITIVE);
 
-	private final String prefix;
+	private final String schemaPrefix;
 
 	private final Map<String, String> shards;
 
 	private final Map<String, String> views;
 
-	private final Set<String> copied;
+	private final Set<String> copiedFunctions;
 
 	/**
 	 * Create a SQL rewriter for the schema of one job store.
@@ -48,23 +48,23 @@ final class ShardNames {
 	 * @param views the query of each view
 	 */
 	ShardNames(String schema, Map<String, String> shards, Map<String, String> views, SchemaFunctions functions) {
-		this.prefix = SchemaName.inSql(schema) + ".";
+		this.schemaPrefix = SchemaName.inSql(schema) + ".";
 		this.shards = shards;
 		this.views = views;
-		this.copied = functions
-			.containingOrCalling(String.join("|", anyOf(shards.keySet()), anyOf(views.keySet()), TERMINATE));
+		this.copiedFunctions = functions
+			.containingOrCalling(String.join("|", regexForAnyOf(shards.keySet()), regexForAnyOf(views.keySet()), TERMINATE_BACKEND_FUNCTION));
 	}
 
-	private String anyOf(Set<String> relations) {
-		return Pattern.quote(this.prefix) + "(" + String.join("|", relations) + ")(?!\\w)";
+	private String regexForAnyOf(Set<String> relations) {
+		return Pattern.quote(this.schemaPrefix) + "(" + String.join("|", relations) + ")(?!\\w)";
 	}
 
-	String generated(String name) {
-		return this.prefix + PREFIX + name;
+	String generatedFunctionName(String name) {
+		return this.schemaPrefix + PREFIX + name;
 	}
 
 	boolean isCopied(String function) {
-		return this.copied.contains(function);
+		return this.copiedFunctions.contains(function);
 	}
 
 	/**
@@ -72,17 +72,17 @@ final class ShardNames {
 	 * shard. The shard's own row type cannot be named, because it exists on one node
 	 * only.
 	 */
-	String inParameters(String parameters) {
-		return parameters.replaceAll(anyOf(this.shards.keySet()), "anyelement").replace("anyelement[]", "anyarray");
+	String rewriteParameters(String parameters) {
+		return parameters.replaceAll(regexForAnyOf(this.shards.keySet()), "anyelement").replace("anyelement[]", "anyarray");
 	}
 
 	String inStatement(String sql) {
 		return SqlText.rewriteCode(sql, (code) -> rewrite(code, SqlStatement.DEFAULT_SCHEMA + "."));
 	}
 
-	String inFunction(String body) {
+	String rewriteFunctionBody(String body) {
 		return SqlText.rewriteCode(SqlText.withoutComments(body),
-				(code) -> rewrite(code, this.prefix).replace(TERMINATE, generated("terminate")));
+				(code) -> rewrite(code, this.schemaPrefix).replace(TERMINATE_BACKEND_FUNCTION, generatedFunctionName("terminate")));
 	}
 
 	private String rewrite(String sql, String writtenPrefix) {
@@ -95,16 +95,16 @@ final class ShardNames {
 			boolean needsAlias = relation && precedingKeyword != null
 					&& !ALIAS.matcher(sql).region(match.end(), sql.length()).lookingAt();
 			return Matcher.quoteReplacement(
-					Objects.toString(precedingKeyword, "") + replace(name) + (needsAlias ? " as " + name : ""));
+					Objects.toString(precedingKeyword, "") + nameOnShard(name) + (needsAlias ? " as " + name : ""));
 		});
 	}
 
-	private String replace(String name) {
+	private String nameOnShard(String name) {
 		String view = this.views.get(name);
 		if (view != null) {
-			return "(" + inFunction(view) + ")";
+			return "(" + rewriteFunctionBody(view) + ")";
 		}
-		return this.shards.getOrDefault(name, isCopied(name) ? generated(name) : this.prefix + name);
+		return this.shards.getOrDefault(name, isCopied(name) ? generatedFunctionName(name) : this.schemaPrefix + name);
 	}
 
 }

@@ -34,13 +34,13 @@ final class StatementFunction {
 	 * Caches each statement with the parameter and result types that PostgreSQL inferred
 	 * for it. All job stores share the cache, because the types are the same in each.
 	 */
-	private static final Map<String, StatementFunction> DESCRIBED = new ConcurrentHashMap<>();
+	private static final Map<String, StatementFunction> CACHE_BY_STATEMENT = new ConcurrentHashMap<>();
 
 	/**
 	 * The worker's planner settings. They are set on the function, because a connection's
 	 * settings do not reach the data node.
 	 */
-	private static final String WORKER_SETTINGS = "set enable_seqscan = off set enable_bitmapscan = off "
+	private static final String WORKER_PLANNER_SETTINGS = "set enable_seqscan = off set enable_bitmapscan = off "
 			+ "set jit = off set plan_cache_mode = force_generic_plan";
 
 	private static final Pattern WORKER_PATH = Pattern.compile("/(worker|maintenance|recurring)/");
@@ -49,7 +49,7 @@ final class StatementFunction {
 	 * Replacements for type names that the driver reports, but that a function's result
 	 * column cannot have.
 	 */
-	private static final Map<String, String> SUBSTITUTES = Map.of("bigserial", "int8", "serial", "int4", "void",
+	private static final Map<String, String> COLUMN_TYPE_SUBSTITUTES = Map.of("bigserial", "int8", "serial", "int4", "void",
 			"text");
 
 	private final SqlStatement statement;
@@ -57,11 +57,11 @@ final class StatementFunction {
 	/**
 	 * The name and type of each question mark in the statement, in order.
 	 */
-	private final List<Typed> placeholders = new ArrayList<>();
+	private final List<NameAndType> placeholders = new ArrayList<>();
 
-	private final List<Typed> parameters;
+	private final List<NameAndType> parameters;
 
-	private final List<Typed> columns = new ArrayList<>();
+	private final List<NameAndType> columns = new ArrayList<>();
 
 	private boolean returnsRows;
 
@@ -82,19 +82,19 @@ final class StatementFunction {
 	private boolean describe(SqlStatement step, PreparedStatement prepared) throws SQLException {
 		ParameterMetaData types = prepared.getParameterMetaData();
 		for (int index = 0; index < step.parameters().size(); index++) {
-			this.placeholders.add(new Typed(step.parameters().get(index), types.getParameterTypeName(index + 1)));
+			this.placeholders.add(new NameAndType(step.parameters().get(index), types.getParameterTypeName(index + 1)));
 		}
 		this.columns.clear();
 		ResultSetMetaData result = prepared.getMetaData();
 		if (result == null) {
-			this.columns.add(new Typed("changed", "int4"));
+			this.columns.add(new NameAndType("changed", "int4"));
 		}
 		for (int column = 1; result != null && column <= result.getColumnCount(); column++) {
 			String type = result.getColumnTypeName(column);
-			this.columns.add(new Typed(result.getColumnLabel(column), SUBSTITUTES.getOrDefault(type, type)));
+			this.columns.add(new NameAndType(result.getColumnLabel(column), COLUMN_TYPE_SUBSTITUTES.getOrDefault(type, type)));
 		}
 		if (this.columns.isEmpty()) {
-			this.columns.add(new Typed("nothing", "bool"));
+			this.columns.add(new NameAndType("nothing", "bool"));
 		}
 		return result != null;
 	}
@@ -105,10 +105,10 @@ final class StatementFunction {
 	 */
 	static StatementFunction of(SqlStatement statement, JdbcTemplate jdbc, String schema) {
 		String key = statement.path() + statement.text();
-		StatementFunction function = DESCRIBED.get(key);
+		StatementFunction function = CACHE_BY_STATEMENT.get(key);
 		if (function == null) {
 			function = new StatementFunction(statement, jdbc, schema);
-			DESCRIBED.put(key, function);
+			CACHE_BY_STATEMENT.put(key, function);
 		}
 		return function;
 	}
@@ -124,11 +124,11 @@ final class StatementFunction {
 	private String signature() {
 		return "(bigint%s) returns table (%s)".formatted(
 				this.parameters.stream().map((parameter) -> ", " + parameter.type()).collect(Collectors.joining()),
-				eachColumn((column) -> " " + column.type()));
+				joinOutputColumns((column) -> " " + column.type()));
 	}
 
 	GeneratedFunction define(ShardNames names) {
-		Iterator<Typed> next = this.placeholders.iterator();
+		Iterator<NameAndType> next = this.placeholders.iterator();
 		List<String> steps = SqlText.statements(names.inStatement(Pattern.compile("\\?")
 			.matcher(this.statement.text())
 			.replaceAll((placeholder) -> "\\$" + (this.parameters.indexOf(next.next()) + 2))));
@@ -143,10 +143,10 @@ final class StatementFunction {
 		// Use a loop instead of "return query", because only a loop converts a domain to
 		// its base type.
 		String run = this.returnsRows
-				? "for %s in\n%s\nloop return next; end loop;".formatted(eachColumn((column) -> ""), sql)
+				? "for %s in\n%s\nloop return next; end loop;".formatted(joinOutputColumns((column) -> ""), sql)
 				: sql + ";\nget diagnostics out_0 = row_count; return next;";
-		String settings = WORKER_PATH.matcher(this.statement.path()).find() ? WORKER_SETTINGS : "";
-		return new GeneratedFunction(names.generated(name()) + signature() + " language plpgsql " + settings,
+		String settings = WORKER_PATH.matcher(this.statement.path()).find() ? WORKER_PLANNER_SETTINGS : "";
+		return new GeneratedFunction(names.generatedFunctionName(name()) + signature() + " language plpgsql " + settings,
 				"#variable_conflict use_column\nbegin\n" + locks + run + "\nend");
 	}
 
@@ -162,19 +162,19 @@ final class StatementFunction {
 			.map((parameter) -> ", cast(:%s as %s)".formatted(parameter.name(), parameter.type()))
 			.collect(Collectors.joining());
 		String query = (writes ? "with writes as (delete from workhorse.key_secret where id = 0) " : "") + "select "
-				+ eachColumn((column) -> " as \"" + column.name() + "\"")
+				+ joinOutputColumns((column) -> " as \"" + column.name() + "\"")
 				+ " from (select count(*) as n from workhorse.key_secret) as here cross join lateral workhorse."
 				+ ShardNames.PREFIX + name() + "(here.n" + arguments + ") as result";
 		return this.statement.asCall(query).inSchema(schema);
 	}
 
-	private String eachColumn(Function<Typed, String> suffix) {
+	private String joinOutputColumns(Function<NameAndType, String> suffix) {
 		return IntStream.range(0, this.columns.size())
 			.mapToObj((index) -> "out_" + index + suffix.apply(this.columns.get(index)))
 			.collect(Collectors.joining(", "));
 	}
 
-	private record Typed(String name, String type) {
+	private record NameAndType(String name, String type) {
 
 	}
 
