@@ -113,7 +113,7 @@ class EveryStatementIntegrationTests {
 	void everyGeneratedFunctionCompilesAndHasNoDynamicSql() {
 		List<String> definitions = jdbc.queryForList(
 				"select pg_get_functiondef(oid) from pg_proc where strpos(prosrc, ?) > 0 and proname <> 'whc_copy_grants'",
-				String.class, GeneratedFunction.MARK);
+				String.class, GeneratedFunction.HASH_PREFIX);
 		assertThat(definitions).hasSizeGreaterThan(Statements.ALL.size()).allSatisfy((definition) -> {
 			// these mean something else on a data node
 			assertThat(definition).doesNotContainPattern("\\bexecute\\b|on constraint|pg_notify|pg_backend_pid");
