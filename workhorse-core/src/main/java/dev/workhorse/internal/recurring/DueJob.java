@@ -19,16 +19,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A recurring job that is due, with the decision about its occurrence.
+ * A recurring job that is due, with the decision whether to start, skip or miss this run
+ * (occurrence).
  *
  * @param name the name of the recurring job
  * @param job the job to create, with the planned time
  * @param occurrence the occurrence as JSON text, {@code null} for none
  * @param tick the planned time, and when to check the schedule next
- * @param untilNext the time until the next tick, {@code null} if there is none
+ * @param untilNext the time until the schedule must be checked again, {@code null} if
+ * never
  * @param outcome the outcome of the occurrence, {@code null} if none is due after all
- * @param waitingId the schedule's previous job if the new job supersedes it, otherwise
- * {@code null}
+ * @param waitingId the previous run, if it is still waiting to start or retry and the new
+ * job replaces it; otherwise {@code null}
  */
 record DueJob(String name, JobDefinition job, @Nullable String occurrence, Tick tick, @Nullable Duration untilNext,
 		@Nullable OccurrenceOutcome outcome, @Nullable UUID waitingId) {
@@ -36,8 +38,8 @@ record DueJob(String name, JobDefinition job, @Nullable String occurrence, Tick 
 	private static final Logger logger = LoggerFactory.getLogger(DueJob.class);
 
 	/**
-	 * An occurrence that is found later than this after its planned time counts as late,
-	 * because no node was running to start it.
+	 * A run of a recurring job counts as late if it is noticed more than this long after
+	 * its planned time, which means that no node was running to start it.
 	 */
 	static final Duration LATE = Duration.ofMinutes(1);
 
@@ -90,8 +92,9 @@ record DueJob(String name, JobDefinition job, @Nullable String occurrence, Tick 
 	}
 
 	/**
-	 * Return the time from which the next fixed delay counts, or {@code null} if that
-	 * time is not known yet.
+	 * For a schedule with a fixed delay, return the time from which the delay until its
+	 * next run counts. Returns {@code null} if that is not known yet, as when a run
+	 * starts now.
 	 */
 	@Nullable Instant endedAt() {
 		return (starts()) ? null : this.tick.endedAt();

@@ -12,26 +12,29 @@ import dev.workhorse.internal.sql.SchemaJdbc;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the recurring dispatcher begin its transaction shortly before an occurrence is
- * due, and commit exactly on time. This hides the slowness of code that runs rarely: its
- * statements are often planned again, and the JVM has not compiled it.
+ * Lets the recurring dispatcher begin its transaction shortly before a run of a recurring
+ * job is due, and commit exactly on time. This hides the slowness of code that runs
+ * rarely: its statements are often planned again, and the JVM has not compiled it.
  */
 final class HeadStart {
 
 	static final Duration LENGTH = Duration.ofMillis(40);
 
 	/**
-	 * Allows only one store at a time to start early, because an early start holds a
-	 * connection while it waits.
+	 * Allows only one job store at a time to create jobs ahead of their due time, because
+	 * doing so holds a connection until they are due.
 	 */
 	private static final Semaphore PERMIT = new Semaphore(1);
 
-	/** When the next occurrence is due, in terms of {@link NodeClock}. */
+	/**
+	 * When the next run of a recurring job is due, in terms of {@link NodeClock};
+	 * {@code null} if none is expected.
+	 */
 	private @Nullable Long dueAt;
 
 	/**
-	 * Note that an occurrence is due after a delay.
-	 * @return how long until the dispatcher should begin
+	 * Note that a run of a recurring job is due after a delay.
+	 * @return how long until the dispatcher should begin to create its job
 	 */
 	synchronized Duration expect(Duration delay) {
 		long now = NodeClock.nanos();
@@ -42,7 +45,8 @@ final class HeadStart {
 	}
 
 	/**
-	 * Return the time until the earliest expected occurrence, if any, and forget it.
+	 * Return the time until the earliest run that was passed to {@link #expect}, and
+	 * forget that run. Returns {@code null} if none is expected.
 	 */
 	synchronized @Nullable Duration take() {
 		Long at = this.dueAt;
@@ -51,9 +55,10 @@ final class HeadStart {
 	}
 
 	/**
-	 * Run work that starts early and ends with {@link #awaitClock}.
-	 * @return the work's result, or an empty list if the occurrences must wait for the
-	 * regular round
+	 * Run work that creates jobs shortly before they are due, and that ends with
+	 * {@link #awaitClock}.
+	 * @return the work's result, or an empty list if another early start is under way or
+	 * the due time did not arrive. The jobs are then created normally, once they are due.
 	 */
 	static <T> List<T> attempt(Supplier<List<T>> work) {
 		if (!PERMIT.tryAcquire()) {

@@ -17,7 +17,8 @@ final class PlannedTimes {
 	}
 
 	/**
-	 * Refuse a declaration that has no planned time between its start and its end.
+	 * Throw if a recurring job would never run, because none of its planned times lies
+	 * between its start and its end.
 	 */
 	static void requireOne(Recurrence recurrence) {
 		Instant from = recurrence.from();
@@ -48,11 +49,11 @@ final class PlannedTimes {
 	}
 
 	/**
-	 * Return the schedule's first planned time if it passed less than a minute ago. That
-	 * time still gets its run; otherwise the difference between the application's and the
-	 * database's clocks would decide whether a schedule that starts "now" runs. After the
-	 * schedule's end, return {@code null}, because retention may have removed the record
-	 * of that run.
+	 * Return the schedule's first planned time if it passed less than a minute ago, and
+	 * otherwise {@code null}. That time still gets its run. If it did not, clock skew
+	 * between the application and the database would decide whether a schedule that
+	 * starts "now" runs. Also returns {@code null} once the schedule has ended, because
+	 * the record that this run already happened may have been deleted.
 	 */
 	static @Nullable Instant justStarted(Recurrence recurrence, Instant now) {
 		return Optional.ofNullable(recurrence.from())

@@ -10,13 +10,15 @@ import dev.workhorse.internal.sql.SqlStatement;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Keeps retried and redriven occurrences from running concurrently with other jobs of
- * their schedule. They are blocked, and released one at a time while the schedule is
- * idle.
+ * Keeps the runs (occurrences) of a recurring job that an operator has retried or
+ * redriven from overlapping with its other runs. They are blocked, and released one at a
+ * time while no other run is unfinished.
  * <p>
- * A blocked job has its own id in {@code after_id}, so neither a promoter of any version
- * nor "run now" starts it. It keeps its position in an ordered key, unless the SQL
- * function {@code gives_way} finds that it might block the very job that it waits for.
+ * A blocked job has its own id in {@code after_id}, so it waits for itself. No release of
+ * Workhorse makes such a job ready when it is due, and neither does "run now". In an
+ * ordered queue, it keeps its position among the jobs of its concurrency key, unless the
+ * SQL function {@code gives_way} finds that it might block the very job that it waits
+ * for.
  */
 public final class RecoveredOccurrences {
 
@@ -33,8 +35,8 @@ public final class RecoveredOccurrences {
 	}
 
 	/**
-	 * Block those of the given recovered jobs that are occurrences which must not
-	 * overlap.
+	 * Block those of the given retried or redriven jobs that are runs of a recurring job
+	 * that forbids overlapping runs.
 	 * @return whether any job was blocked
 	 */
 	public static boolean block(SchemaJdbc jdbc, List<UUID> jobIds) {
@@ -42,7 +44,8 @@ public final class RecoveredOccurrences {
 	}
 
 	/**
-	 * Release the next blocked occurrence of each idle schedule, in a new transaction.
+	 * For each recurring job that has no other unfinished run, unblock its next retried
+	 * or redriven run. Uses a new transaction.
 	 * @return the queues of the released jobs
 	 */
 	public static List<String> release(SchemaJdbc jdbc) {
@@ -50,9 +53,9 @@ public final class RecoveredOccurrences {
 	}
 
 	/**
-	 * Release the next blocked occurrence of each idle schedule in the current
-	 * transaction. Then no later job of an ordered key can overtake an occurrence that
-	 * this transaction has just recovered.
+	 * Like {@link #release}, but in the current transaction. In an ordered queue, no
+	 * later job of the same concurrency key can then overtake a run that this transaction
+	 * has just retried or redriven.
 	 */
 	public static List<String> releaseInTransaction(SchemaJdbc jdbc) {
 		return jdbc.tryLock(RELEASE)
@@ -61,8 +64,9 @@ public final class RecoveredOccurrences {
 	}
 
 	/**
-	 * Prevent the release of blocked occurrences until the current transaction ends, so
-	 * that the transaction can start new occurrences without an overlap.
+	 * Keep retried or redriven runs of recurring jobs from being unblocked until the
+	 * current transaction ends, so that the transaction can start new runs without an
+	 * overlap.
 	 */
 	public static void preventReleases(SchemaJdbc jdbc) {
 		jdbc.holdOff(RELEASE);

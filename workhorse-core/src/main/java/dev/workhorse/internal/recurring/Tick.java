@@ -12,12 +12,12 @@ import dev.workhorse.recurring.Recurrence;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The decision that is made when a recurring job's {@code next_at} arrives: whether an
- * occurrence is due, and when to check again.
+ * The decision that is made when a recurring job's {@code next_at} arrives: whether a run
+ * (occurrence) is due, and when to check again.
  * <p>
  * A schedule with a fixed delay is not notified when its run ends. Its next run cannot be
- * due sooner than one delay after the last run was seen live, so checking again by then
- * is enough.
+ * due sooner than one delay after the last run was last seen unfinished, so checking
+ * again by then is enough.
  *
  * @param planned the planned time of the occurrence, {@code null} if none is due
  * @param late how long the occurrence has been due
@@ -28,13 +28,15 @@ import org.jspecify.annotations.Nullable;
 record Tick(@Nullable Instant planned, Duration late, @Nullable Instant next, @Nullable Instant endedAt) {
 
 	/**
-	 * How soon a fixed-delay schedule first checks whether its run has ended. This limits
-	 * how late the next run is if a short job is removed before its end was seen.
+	 * How soon a fixed-delay schedule first checks whether its run has ended. If a short
+	 * job is deleted before a check has seen its end time, the delay counts from that
+	 * check, so this value limits how late the next run is.
 	 */
 	private static final Duration FIRST_CHECK_DELAY = Duration.ofMinutes(1);
 
 	/**
-	 * Compute the tick for a row of {@code take-due.sql}.
+	 * Decide whether a run is due, and when to check again, for a recurring job that
+	 * {@code take-due.sql} has returned.
 	 */
 	static Tick of(ResultSet row, Recurrence recurrence) throws SQLException {
 		Duration delay = recurrence.fixedDelay();
@@ -69,8 +71,9 @@ record Tick(@Nullable Instant planned, Duration late, @Nullable Instant next, @N
 			return nothingDue(null, ended);
 		}
 		if (row.getBoolean("earlier_one_runs")) {
-			// The end of that earlier run is not stored, so count the delay from the
-			// first check that finds it ended.
+			// A previous run of this recurring job is still running, and its end time
+			// will not be stored. So count the fixed delay from the first check that
+			// finds it ended.
 			Instant check = nextCheck(now, now, delay);
 			return nothingDue(check, check);
 		}

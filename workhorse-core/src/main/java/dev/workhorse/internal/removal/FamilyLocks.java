@@ -18,9 +18,9 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Locks jobs for an erasure, together with their relatives and all rows that contain
- * their data. It takes all locks or none, and waits for a locked job only after releasing
- * all others.
+ * Locks jobs whose personal data is about to be erased, together with the related jobs
+ * that may have copied that data (such as children) and all rows that contain it. It
+ * takes all locks or none, and waits for a locked job only after releasing all others.
  */
 final class FamilyLocks {
 
@@ -52,15 +52,17 @@ final class FamilyLocks {
 	}
 
 	/**
-	 * Lock the jobs, their relatives and their data until the session's transaction ends.
+	 * Lock the jobs, the related jobs that must be erased with them (such as children),
+	 * and the rows that hold their data, until the session's transaction ends.
 	 */
 	Family lock(List<UUID> jobIds) {
 		return this.session.allOrNothing(() -> {
 			Family family = findFamily(jobIds);
 			while (true) {
 				if (this.jobs.tryLockAllOrAwait(family.withAncestors()) && tryLockDataOrAwait(family.ids())) {
-					// Read the family again, because relatives may have been added before
-					// the locks were taken. No more can be added now.
+					// Read the related jobs again, because new ones, such as children,
+					// may have been added before the locks were taken. No more can be
+					// added now.
 					Family current = findFamily(jobIds);
 					if (current.equals(family)) {
 						return family;
@@ -116,9 +118,9 @@ final class FamilyLocks {
 	}
 
 	/**
-	 * The jobs that an erasure changes.
+	 * The jobs that an erasure of personal data changes.
 	 *
-	 * @param ids the selected jobs and their relatives
+	 * @param ids the selected jobs, and the related jobs that may have copied their data
 	 * @param ancestors the other jobs whose stored errors quote an error message of these
 	 * jobs
 	 */

@@ -13,9 +13,10 @@ import dev.workhorse.internal.transaction.Session;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Locks live jobs for an operator's action, each together with the started job that it is
- * queued behind. It waits for a locked job only after releasing the others, so it cannot
- * deadlock with a caller that locks them in another order.
+ * Locks unfinished jobs for an operator's action. If a job waits for an earlier, started
+ * job of its key to end, that job is locked too. It waits for a locked job only after
+ * releasing the others, so it cannot deadlock with a caller that locks them in another
+ * order.
  */
 public final class JobLocks {
 
@@ -52,8 +53,9 @@ public final class JobLocks {
 	}
 
 	/**
-	 * Lock a job and the started job that it is queued behind. If there is no such job,
-	 * this avoids a savepoint in the caller's transaction.
+	 * Lock a job and, if it waits for an earlier job of its key to end, that job too. The
+	 * usual case of a single job takes one statement, and needs no savepoint in the
+	 * caller's transaction.
 	 */
 	public void lockOne(UUID jobId) {
 		if (this.session.jdbc()

@@ -49,7 +49,8 @@ public final class ScriptConnections extends DelegatingDataSource {
 				new Class<?>[] { Connection.class }, handler);
 	}
 
-	// Changes the connection's settings temporarily, because a statement copies them when
+	// Creates a statement that runs scripts without server-side preparation. It changes
+	// the connection's settings only while doing so, because a statement copies them when
 	// it is created and cannot reset them later.
 	private static Statement unpreparedStatement(Connection connection) throws SQLException {
 		if (!connection.isWrapperFor(PgConnection.class)) {

@@ -13,7 +13,8 @@ import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.JobSearch;
 
 /**
- * Decides which stored jobs an erasure selects, and which only contain a similar text.
+ * For an erasure of personal data, separates the jobs that match its search exactly, and
+ * will be erased, from those that only contain a similar text.
  */
 public final class ErasureScanner {
 
@@ -24,10 +25,12 @@ public final class ErasureScanner {
 	}
 
 	/**
-	 * Scan to the end.
-	 * @param selected takes the jobs of each step that have exactly the text themselves
-	 * @param unselected takes the other jobs that a step has found
-	 * @return the selected jobs whose id, event or key is the text
+	 * Find all jobs for an erasure of personal data, and pass them on in batches.
+	 * @param selected takes the jobs to erase: those whose own fields contain exactly the
+	 * search text, or all matching jobs if the search has no text
+	 * @param unselected takes the jobs that contain only a similar text, or match only
+	 * through an ancestor
+	 * @return the selected jobs whose id, event id or key equals the search text
 	 */
 	public List<UUID> scan(JobSearch search, Consumer<List<UUID>> selected, Consumer<List<UUID>> unselected) {
 		String text = search.text();

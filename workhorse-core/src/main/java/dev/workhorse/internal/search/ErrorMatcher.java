@@ -19,14 +19,17 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Matches the errors of the jobs of one step against a text.
+ * Searches the stored error messages and stack traces of a list of jobs for a text.
  */
 final class ErrorMatcher {
 
 	private static final SqlStatement READ_SEARCHED_ERRORS = SqlStatement.load(ErrorMatcher.class,
 			"read-searched-errors.sql");
 
-	/** The number of errors that the page shows for a job. */
+	/**
+	 * How many of a job's latest errors are searched. The operators' web page shows the same
+	 * number.
+	 */
 	private static final int MAX_ERRORS = 25;
 
 	/** The parts of a stack trace that are not messages: classes and frames. */
@@ -45,7 +48,8 @@ final class ErrorMatcher {
 	}
 
 	/**
-	 * Match as many jobs as one statement may return, in their order, but at least one.
+	 * Search the errors of the given jobs, in their order. It stops early once one
+	 * query's size limit is reached, but always examines at least one job.
 	 */
 	TextMatcher.Matches match(List<UUID> ids) {
 		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(ids))

@@ -8,11 +8,11 @@ import dev.workhorse.operations.SearchStep;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of one step of a search.
+ * The result of one call of a search, which scans a bounded number of jobs.
  *
  * @param hits the jobs, in the order of the search
- * @param lastId the job after which the next step begins, or {@code null} if the search
- * is complete
+ * @param lastId the job after which the next call continues, or {@code null} if the
+ * search is complete
  * @param scanned the number of scanned jobs
  */
 record FoundStep(List<SearchHit> hits, @Nullable UUID lastId, int scanned) implements SearchStep {

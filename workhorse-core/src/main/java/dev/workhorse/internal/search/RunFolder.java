@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Folds the matches of a search step: the runs of one recurring job that have the same
- * state share one row, called a fold. Folds do not count against the size of the step, so
- * that many schedules cannot crowd out the other jobs.
+ * Collapses search results: the runs of one recurring job that have the same state are
+ * shown as one row, called a fold. Folds do not count against the page size, so that many
+ * recurring jobs cannot crowd out the other jobs.
  */
 final class RunFolder {
 
@@ -42,13 +42,15 @@ final class RunFolder {
 		Rows rows = new Rows(Bounds.page(max));
 		JobScanner.Scan scan = this.skimmer.step(search, after);
 		List<UUID> ids = scan.ids();
-		// Takes the matches in two parts, because the first part usually fills the step.
+		// Process the matches in two parts, because the first part usually fills the
+		// page, and the rest then needs no query.
 		int few = Math.min(ids.size(), max + MAX_FOLDS);
 		boolean tookAll = take(ids.subList(0, few), rows) && take(ids.subList(few, ids.size()), rows);
 		return new FoundStep(describe(rows, search, scan), (tookAll) ? scan.lastId() : rows.last, scan.scanned());
 	}
 
-	// A fold has the row of the run that was found first, but shows its newest run.
+	// A group of runs that is collapsed into one row (a fold) is listed at the position
+	// of the run that was found first, but shows the data of its newest run.
 	private List<SearchHit> describe(Rows rows, JobSearch search, JobScanner.Scan scan) {
 		List<UUID> shown = new ArrayList<>(rows.ids);
 		Map<UUID, List<UUID>> runsByNewest = new HashMap<>();
@@ -95,7 +97,9 @@ final class RunFolder {
 		}
 
 		/**
-		 * Add the next job, unless it needs a row and there is none left.
+		 * Add the next job to the page, either as a new row or to the existing row of its
+		 * group of collapsed runs ({@code fold}).
+		 * @return false if the job needs a new row and the page is full
 		 */
 		boolean add(UUID id, @Nullable String fold) {
 			if (fold == null || !this.folds.containsKey(fold)) {

@@ -25,18 +25,20 @@ import dev.workhorse.operations.JobSearch;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Counts the jobs of a search by state. If one step completes the search, its matches are
- * counted. Otherwise the counter also reads a bounded list of jobs (a pool) from the
- * index of each state, so that a rare state is exact among a million other jobs.
- * {@link JobScanner} decides what matches.
+ * Counts the jobs of a search by state. If one bounded scan covers all jobs of the
+ * search, its matches are counted. Otherwise the counter also reads a bounded list of
+ * jobs (a pool) from the index of each state, so that the count of a rare state is exact
+ * even among a million other jobs. {@link JobScanner} decides what matches.
  */
 final class StateCounter {
 
 	private static final SqlStatement GROUP_BY_STATE = SqlStatement.load(StateCounter.class, "group-by-state.sql");
 
 	/**
-	 * The labels that need each pool of the statement. A postponed job that is due again
-	 * is retrying, but is not in the pool {@code may-retry}.
+	 * For each list of jobs (pool) that {@code group-by-state.sql} reads, the counts that
+	 * are inexact if that list is cut off. {@code retrying} also depends on {@code ready}
+	 * and {@code running}, because a postponed job that is due again is retrying, but is
+	 * not in the pool {@code may-retry}.
 	 */
 	private static final Map<String, Set<String>> POOLS = Map.of("ready", Set.of("ready", "retrying"), "running",
 			Set.of("running", "ahead", "retrying"), "later", Set.of("scheduled", "waiting"), "behind",
@@ -46,8 +48,9 @@ final class StateCounter {
 	private static final int MAX_POOL = 10_000;
 
 	/**
-	 * A pool above {@link #MAX_POOL} cannot give an exact count, so only this many of its
-	 * jobs are filtered.
+	 * If more than {@link #MAX_POOL} jobs were read from the index of one state, their
+	 * count cannot be exact anyway. Only this many of them are then checked against the
+	 * search.
 	 */
 	private static final int SAMPLE = 1_000;
 
@@ -69,7 +72,8 @@ final class StateCounter {
 		Set<UUID> matches = new HashSet<>(newest.ids());
 		Set<String> incomplete = new HashSet<>();
 		if (newest.lastId() != null && search.workflowJobId() != null) {
-			// Filtering the pools would walk through the whole workflow again.
+			// Report all counts as lower bounds. Checking more jobs from the index of
+			// each state would mean walking through the whole workflow again.
 			incomplete.addAll(POOLS.keySet());
 		}
 		else if (newest.lastId() != null) {
@@ -79,8 +83,9 @@ final class StateCounter {
 	}
 
 	/**
-	 * Find the jobs of the search in the pools.
-	 * @param incomplete receives the pools that may have more
+	 * Read a bounded list of jobs (a pool) from the index of each state, and return those
+	 * that match the search.
+	 * @param incomplete receives the names of the pools that may have further matches
 	 */
 	private Collection<UUID> matchesInPools(JobSearch search, Set<String> incomplete) {
 		List<Group> groups = new ArrayList<>(read(search, List.of(), MAX_POOL + 1, true));

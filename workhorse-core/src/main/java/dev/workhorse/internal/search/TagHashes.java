@@ -7,8 +7,9 @@ import java.security.NoSuchAlgorithmException;
 import java.util.UUID;
 
 /**
- * Hashes a tag, a key or a text that an erasure must recognize later, as the function
- * {@code origin_mark} does.
+ * Hashes a tag, a key or a search text, so that an erasure of personal data can recognize
+ * the value later without storing it. The result equals that of the SQL function
+ * {@code origin_mark}.
  */
 final class TagHashes {
 

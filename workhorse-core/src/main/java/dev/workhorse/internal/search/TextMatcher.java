@@ -22,10 +22,10 @@ import org.springframework.jdbc.core.ResultSetExtractor;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Matches the jobs of one step against a text. A job also matches through its ancestors,
- * which are its parent or emitter and theirs, so finding descendants takes no index and
- * no second pass. Everything that the step reads counts against one budget, whether it
- * belongs to a job or to its ancestors.
+ * Searches a list of jobs for a text. A job also matches if one of its ancestors does:
+ * its parent or the job that emitted its event, their parents, and so on. So finding the
+ * descendants of a match takes no index and no second pass. One limit on the bytes read
+ * covers both the jobs and their ancestors.
  */
 final class TextMatcher {
 
@@ -57,7 +57,8 @@ final class TextMatcher {
 	}
 
 	/**
-	 * Match jobs in their order until the budget is used, but at least one.
+	 * Search the given jobs in their order. It stops early once the limit on the bytes
+	 * read is reached, but always examines at least one job.
 	 */
 	Matches match(List<UUID> ids) {
 		Map<UUID, String> matches = new LinkedHashMap<>();
@@ -81,8 +82,9 @@ final class TextMatcher {
 	}
 
 	/**
-	 * Return the jobs that have the text themselves, each with its field, even if reading
-	 * them exceeds the budget.
+	 * Return the jobs whose own fields contain the text, ignoring their ancestors, each
+	 * with the matching field. Reads all given jobs, even beyond the limit on the bytes
+	 * read.
 	 */
 	Map<UUID, String> ownMatches(List<UUID> ids) {
 		Set<UUID> wanted = new LinkedHashSet<>(ids);
@@ -155,9 +157,10 @@ final class TextMatcher {
 	}
 
 	/**
-	 * The result of a step.
+	 * The result of searching a list of jobs for a text.
 	 *
-	 * @param jobs where the text was found, by job, in the given order
+	 * @param jobs for each matching job, the field in which the text was found, in the
+	 * given order
 	 * @param examined how many of the given jobs were compared
 	 */
 	record Matches(Map<UUID, String> jobs, int examined) {

@@ -11,7 +11,10 @@ import java.util.regex.Pattern;
  */
 enum WordBounds {
 
-	/** For lists: {@code 4711} is in {@code order-4711}, but not in {@code 14711}. */
+	/**
+	 * The rule for ordinary searches: the text {@code 4711} is found in
+	 * {@code order-4711}, but not in {@code 14711}.
+	 */
 	LOOSE {
 
 		@Override
@@ -27,8 +30,9 @@ enum WordBounds {
 	},
 
 	/**
-	 * For the similar jobs that an erasure shows but does not select: like
-	 * {@link #LOOSE}, but a word may end anywhere in a script without spaces.
+	 * The rule that finds near matches, which an erasure of personal data lists but does
+	 * not erase. It is like {@link #LOOSE}, but in a script without spaces, such as
+	 * Chinese, a word may begin or end anywhere.
 	 */
 	WIDE {
 
@@ -45,7 +49,8 @@ enum WordBounds {
 	},
 
 	/**
-	 * For erasures: {@code customer:7} is in {@code for (customer:7).}, but not in
+	 * The strict rule that selects jobs for an erasure of personal data: the text
+	 * {@code customer:7} is found in {@code for (customer:7).}, but not in
 	 * {@code customer:7.1} or {@code old-customer:7}.
 	 */
 	EXACT {
@@ -65,7 +70,8 @@ enum WordBounds {
 					&& (separates(text, after) || changesScript(text, after, end - 1));
 		}
 
-		// Erasing "Max" must not select every job with a field "max".
+		// Skip JSON member names that look like field names. Erasing the data of a person
+		// called "Max" must not select every job whose payload has a field "max".
 		@Override
 		boolean searchesName(String name) {
 			return !FIELD_NAME.matcher(name).matches();
@@ -79,7 +85,10 @@ enum WordBounds {
 
 	private static final Pattern FIELD_NAME = Pattern.compile("[\\p{L}\\p{M}_$-]+");
 
-	/** Korean has spaces, but attaches particles to a name. */
+	/**
+	 * The scripts in which a word need not be followed by a space. Korean (Hangul) uses
+	 * spaces, but is included because it attaches particles directly to a name.
+	 */
 	private static final Set<UnicodeScript> UNSPACED = EnumSet.of(UnicodeScript.HAN, UnicodeScript.HIRAGANA,
 			UnicodeScript.KATAKANA, UnicodeScript.HANGUL, UnicodeScript.THAI, UnicodeScript.LAO, UnicodeScript.KHMER,
 			UnicodeScript.MYANMAR, UnicodeScript.TIBETAN);
@@ -97,7 +106,8 @@ enum WordBounds {
 				|| isUnspaced(text.codePointAt(index));
 	}
 
-	// An address or a number needs no space around it in Chinese text.
+	// A change from a script without spaces to ASCII is a word boundary. In Chinese text,
+	// for example, an email address or a number has no spaces around it.
 	private static boolean changesScript(String text, int outside, int inside) {
 		return isUnspaced(text.charAt(outside)) && text.charAt(inside) <= '~';
 	}
@@ -111,8 +121,8 @@ enum WordBounds {
 				&& Character.isLetterOrDigit(text.codePointAt(index));
 	}
 
-	// These characters separate words only at the edge of a word, because a name may have
-	// an apostrophe.
+	// Quotation marks count as a word boundary only at the start or end of a word,
+	// because a name such as O'Brien has an apostrophe inside it.
 	private static boolean isQuote(char character) {
 		int type = Character.getType(character);
 		return character == '\'' || character == '`' || type == Character.INITIAL_QUOTE_PUNCTUATION

@@ -1,5 +1,6 @@
 /**
- * Searches jobs in bounded steps, without an index of its own.
+ * Searches jobs by scanning a bounded number of them per call, without a dedicated search
+ * index.
  */
 @NullMarked
 package dev.workhorse.internal.search;

@@ -8,9 +8,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the starter access to the node set-ups of a {@code Workhorse} instance.
- * {@code Workhorse} registers an accessor here, because a public method on it would
- * become part of the API.
+ * Gives the Spring Boot starter access to the settings and warnings that running nodes
+ * have reported ({@link NodeSetup}). {@code Workhorse} registers an accessor here,
+ * because a public method on it would become part of the API.
  */
 public final class NodeSetups {
 
@@ -30,8 +30,8 @@ public final class NodeSetups {
 	}
 
 	/**
-	 * Return the node set-ups of a {@code Workhorse} instance. For a mock, the result is
-	 * empty.
+	 * Return the object that lists the reported settings and warnings of the nodes of a
+	 * {@code Workhorse} instance. For a mock, it lists no nodes.
 	 */
 	public static NodeSetups of(Object workhorse) {
 		return Objects.requireNonNullElseGet(accessor.apply(workhorse),
@@ -39,7 +39,8 @@ public final class NodeSetups {
 	}
 
 	/**
-	 * Include the warnings of another source in this node's report.
+	 * Add the warnings of another collector to those that this node reports about its
+	 * set-up.
 	 */
 	public void include(SetupWarnings further) {
 		this.warnings.include(further);

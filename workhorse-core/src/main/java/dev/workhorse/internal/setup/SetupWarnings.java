@@ -18,15 +18,16 @@ import org.slf4j.helpers.MessageFormatter;
 
 /**
  * Collects the set-up warnings of one node. Each warning is logged once and kept for the
- * page. The texts are stored in every job store of the node, and erasures do not touch
- * them. So they must contain no payloads, keys or secrets, and only names from the code
- * or its configuration.
+ * web page. The texts are stored in every job store of the node, and erasing a job's
+ * personal data does not touch them. So they must contain no payloads, keys or secrets,
+ * and only names from the code or its configuration.
  */
 public final class SetupWarnings {
 
 	/**
-	 * The max number of subjects per kind of warning, because subjects may come from
-	 * requests or stored JSON. Further subjects are dropped.
+	 * The max number of distinct subjects (what a warning is about, such as a job type)
+	 * per kind of warning, because subjects may come from requests or stored JSON.
+	 * Warnings about further subjects are dropped.
 	 */
 	static final int MAX_SUBJECTS = 100;
 
@@ -36,7 +37,11 @@ public final class SetupWarnings {
 
 	private static final AtomicLong sequence = new AtomicLong();
 
-	/** The latest warnings that belong to no node, with their sequence numbers. */
+	/**
+	 * The latest warnings from code that belongs to no particular node, such as a codec.
+	 * Each has a sequence number, so that a node lists only those reported after it was
+	 * created.
+	 */
 	private static final Map<Entry, Long> sharedEntries = new ConcurrentHashMap<>();
 
 	private final Map<SetupWarning, Map<String, String>> texts = new EnumMap<>(SetupWarning.class);
@@ -122,8 +127,8 @@ public final class SetupWarnings {
 	}
 
 	/**
-	 * List the first few texts of each warning that is not silenced, followed by the
-	 * number of omitted texts.
+	 * List the first few messages of each kind of warning whose logger is enabled,
+	 * followed by the number of omitted messages.
 	 */
 	public List<Entry> list() {
 		List<Entry> entries = new ArrayList<>();

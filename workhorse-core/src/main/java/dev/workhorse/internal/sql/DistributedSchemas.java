@@ -27,7 +27,8 @@ public interface DistributedSchemas {
 	StatementForm formFor(String schema);
 
 	/**
-	 * Set up the transaction that creates a store in a distributed schema.
+	 * Prepare the transaction in which a job store is about to be created in a schema
+	 * that Citus distributes.
 	 */
 	void beforeCreation(JdbcTemplate transaction);
 
@@ -37,7 +38,8 @@ public interface DistributedSchemas {
 	void migrate(DataSource dataSource, String schema);
 
 	/**
-	 * Check that statements work in a distributed store.
+	 * Check that Workhorse's SQL statements can run in a job store that Citus
+	 * distributes.
 	 */
 	void validate(DataSource dataSource, String schema);
 

@@ -10,8 +10,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
 public interface StatementForm {
 
 	/**
-	 * Return the statement to send in place of the given one. It takes the same
-	 * parameters and returns the same result.
+	 * Return the form in which to send a statement: the statement itself, or on Citus a
+	 * call of an equivalent function. It takes the same parameters and returns the same
+	 * result.
 	 * @param statement a statement as it was loaded
 	 * @param jdbc the connection that will send it, perhaps in a read-only transaction
 	 */

@@ -5,9 +5,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Marks the calls of the endpoint, the health details and the meters. They must work
- * while hanging handlers hold all connections of the application's pool, so they may use
- * a {@link ConnectionReserve}. They still join a transaction that their thread has open.
+ * Marks the database calls that are made for operators: by the Actuator endpoint, the
+ * health details and the metrics. They must work even while hanging handlers hold all
+ * connections of the application's pool, so they may use a {@link ConnectionReserve}.
+ * They still join a transaction that their thread has open.
  */
 public final class OperatorCalls {
 
@@ -17,7 +18,8 @@ public final class OperatorCalls {
 	}
 
 	/**
-	 * Run work on this thread, and mark its calls to any job store.
+	 * Run work on this thread, and mark its database calls as made for an operator, so
+	 * that they may use spare connections if the pool is exhausted.
 	 */
 	public static <T extends @Nullable Object> T run(Supplier<T> work) {
 		if (isActive()) {

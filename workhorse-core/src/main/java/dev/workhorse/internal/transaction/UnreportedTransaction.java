@@ -62,8 +62,9 @@ final class UnreportedTransaction extends Transaction {
 	}
 
 	private static boolean isMerelyUsed(Object key, Object resource) {
-		// A connection that is merely used is synchronized, but has no JDBC transaction.
-		// JPA binds its transaction's connection with neither flag set.
+		// A connection that Spring has bound only because it was used during a
+		// transaction on another resource is marked as synchronized, but has no active
+		// JDBC transaction. The connection of a JPA transaction is marked as neither.
 		return key instanceof DataSource dataSource && resource instanceof ConnectionHolder holder
 				&& holder.isSynchronizedWithTransaction() && !new JdbcProbe(dataSource).seesTransaction();
 	}
@@ -115,8 +116,9 @@ final class UnreportedTransaction extends Transaction {
 	public void afterCompletion(int status) {
 		try {
 			if (isOpen() && status == STATUS_COMMITTED && this.alone) {
-				// The transaction was discovered during afterCommit, so nothing else will
-				// commit the writes of Workhorse's calls.
+				// Workhorse first saw this transaction in an afterCommit callback, when
+				// it had already committed. So nothing else will commit what Workhorse
+				// has written since.
 				beforeCompletion();
 				this.connection.commitAfterEnd();
 				end(true);

@@ -18,7 +18,8 @@ import org.springframework.validation.ObjectError;
 public final class PayloadErrors extends BeanPropertyBindingResult {
 
 	/**
-	 * A message prefix for violations that are counted but not stored.
+	 * If the message of a validation error starts with this prefix, the error is only
+	 * counted, and not kept.
 	 */
 	public static final String UNDESCRIBED = "\0";
 
@@ -52,15 +53,15 @@ public final class PayloadErrors extends BeanPropertyBindingResult {
 		return getErrorCount() > 0;
 	}
 
-	// Spring calls this method for each violation, and its own implementation searches
-	// all earlier errors.
+	// Overridden for speed: Spring calls this method for each violation, and its own
+	// implementation searches all earlier errors each time.
 	@Override
 	public @Nullable FieldError getFieldError(String field) {
 		return (field.endsWith("*")) ? super.getFieldError(field) : this.firstOfField.get(fixedField(field));
 	}
 
-	// Spring reads each rejected value through a getter, which a payload class need not
-	// have.
+	// Spring reads each rejected value through a getter. A payload class need not have
+	// getters, so return null instead of failing.
 	@Override
 	protected @Nullable Object getActualFieldValue(String field) {
 		try {

@@ -14,8 +14,9 @@ import dev.workhorse.internal.loop.NodeClock;
 public final class Idleness {
 
 	/**
-	 * Shorter than {@link #IDLE_AFTER}. So when an announcement is skipped, the previous
-	 * one still keeps the other nodes polling.
+	 * The min time between two notifications that the job store has changed. It is
+	 * shorter than {@link #IDLE_AFTER}, so when a notification is skipped, the previous
+	 * one still keeps the other nodes from treating the store as idle.
 	 */
 	private static final Duration ANNOUNCE_INTERVAL = Duration.ofSeconds(1);
 
@@ -36,7 +37,9 @@ public final class Idleness {
 	}
 
 	/**
-	 * Notify all nodes of a committed change that has no hint of its own.
+	 * Tell all nodes that the job store has changed, so that they poll it at the regular
+	 * interval again. Use this for committed changes that send no more specific
+	 * notification.
 	 */
 	public void announceChange() {
 		long now = NodeClock.nanos();

@@ -9,7 +9,7 @@ import java.util.UUID;
 public interface RunningJobRequests {
 
 	/**
-	 * A newer job has superseded a running job.
+	 * A newer job of the same key has replaced a running job.
 	 */
 	default void onSuperseded(UUID jobId) {
 	}
@@ -22,7 +22,7 @@ public interface RunningJobRequests {
 	}
 
 	/**
-	 * A claimed job was erased, which has ended its attempt.
+	 * The personal data of a claimed job was erased, which has ended its attempt.
 	 */
 	default void onErased(UUID jobId) {
 	}

@@ -7,28 +7,42 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Tells a node where to look for the jobs of a wake-up, and how soon. Only claims of
- * limited queues use the position, because they may be too costly to read the whole
- * queue.
+ * Part of the message that tells a node about ready jobs: it says where in the queue to
+ * look for them, and how soon. Only queues with concurrency or rate limits use
+ * {@code age} and {@code predecessors}, because reading the whole of such a queue may be
+ * too costly.
  *
  * @param age the longest time for which the jobs may have been due
- * @param predecessors ended jobs that have blocked their concurrency keys. They are sent
- * instead of the keys, because every user of the database can read a notification.
+ * @param predecessors the ids of jobs that have ended, so that the next jobs with the
+ * same concurrency keys may start. Ids are sent instead of the keys, because every user
+ * of the database can read a notification.
  * @param urgent whether a caller or another job may be waiting for the jobs, so that
  * nodes must not delay their claims
  */
 public record ScanHint(Duration age, List<UUID> predecessors, boolean urgent) {
 
-	/** The age of a job that may have been due for any time. */
+	/**
+	 * The {@code age} that stands for "unknown": the jobs may have been due for any
+	 * length of time.
+	 */
 	public static final Duration ANY_AGE = Duration.ofDays(1);
 
-	/** Any job of the queue may be able to start. */
+	/**
+	 * Tells the receiver to look through the whole queue at once, because any of its jobs
+	 * may be able to start.
+	 */
 	public static final ScanHint ANYWHERE = new ScanHint(ANY_AGE, List.of(), true);
 
-	/** The jobs are where a claim looks anyway. */
+	/**
+	 * Names no particular place to look, because the next claim reads the jobs in
+	 * question anyway.
+	 */
 	public static final ScanHint DEFAULT_SCAN = new ScanHint(Duration.ZERO, List.of(), true);
 
-	/** Keeps a notification below the limit of 8,000 bytes. */
+	/**
+	 * The max number of job ids in one hint, which keeps a notification below
+	 * PostgreSQL's limit of 8,000 bytes.
+	 */
 	private static final int MAX_PREDECESSORS = 50;
 
 	public static ScanHint ofNewJobs(Duration age) {
@@ -40,8 +54,9 @@ public record ScanHint(Duration age, List<UUID> predecessors, boolean urgent) {
 	}
 
 	/**
-	 * Merge two scan hints. If they have too many predecessors, the result keeps the
-	 * latest, and asks for jobs of any age.
+	 * Merge two scan hints. If together they list too many ended jobs
+	 * ({@code predecessors}), the result keeps the latest ones, and tells the receiver to
+	 * look at ready jobs of any age instead.
 	 */
 	public ScanHint and(ScanHint later) {
 		List<UUID> all = Stream.concat(this.predecessors.stream(), later.predecessors.stream()).toList();

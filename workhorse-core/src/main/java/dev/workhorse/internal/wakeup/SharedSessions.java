@@ -35,16 +35,19 @@ final class SharedSessions {
 	}
 
 	/**
-	 * Whether a connection may share its session with others. Also true behind a pooler
-	 * if no second connection is free to find out.
+	 * Whether a connection may share its server session with other clients, as behind a
+	 * pooler in transaction mode. The test needs a second connection. If there is a
+	 * pooler and no second connection is free, the result is {@code true}, to be safe.
 	 */
 	static boolean mayShareSession(Connection connection, DataSource pool) throws SQLException {
 		int session = session(connection);
-		// a pooler gives its clients a process id of its own
+		// Without a pooler, the process id that the driver got on connecting is that of
+		// the server session. A pooler reports an id of its own instead.
 		if (session == connection.unwrap(PGConnection.class).getBackendPID()) {
 			return false;
 		}
-		// on another thread, because a pool of one would block until its own timeout
+		// Get the second connection on another thread, so that the wait can be limited. A
+		// pool with only one connection would block until its own timeout.
 		CompletableFuture<Connection> second = CompletableFuture.supplyAsync(() -> connect(pool),
 				(task) -> SharedThreads.newThread("pooler-check", task).start());
 		try {

@@ -19,8 +19,9 @@ import dev.workhorse.internal.worker.pause.QueuePauses;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs jobs on the caller's thread, and does the work of the loops that a manual worker
- * does not start.
+ * Runs jobs on the caller's thread, for a worker that starts no background loops, as in
+ * tests. It also does the work of those loops, such as making due jobs ready and storing
+ * results.
  */
 public final class ManualRuns {
 
@@ -56,11 +57,11 @@ public final class ManualRuns {
 	}
 
 	private Optional<Attempt> pollAndRun(@Nullable UUID jobId) {
-		// An outage during an earlier run may have left a result and its effect
-		// unstored.
+		// First store whatever an earlier call could not store because the database was
+		// down: a job's result, and the outcome of its side-effect step.
 		finish(this.loops.recorder());
-		// Dispatch events before the promoter runs, because a job may be waiting for
-		// one.
+		// Dispatch events before making due jobs ready, because a job may be waiting for
+		// one of those events.
 		finish(this.loops.events());
 		finish(this.loops.promoter());
 		this.loops.recurring().runAsked();
@@ -69,8 +70,9 @@ public final class ManualRuns {
 			Attempt attempt = runHandler(claimed, jobId != null);
 			this.pauses.storeOpening(attempt.queue());
 			finish(this.loops.recorder());
-			// Run the job again if it had to roll back for an effect, or if it crashed
-			// before committing its result.
+			// Run the job again if its transaction had to roll back so that a side-effect
+			// step can be stored, or if a simulated crash kept its result from being
+			// committed.
 			boolean unfinished = this.loops.leases().recoverCrashed() || attempt.steps().effects().mustRerun();
 			return (unfinished) ? pollAndRun(jobId).orElse(attempt) : attempt;
 		});

@@ -20,8 +20,8 @@ import dev.workhorse.internal.worker.scan.OldSnapshot;
  * @param dispatchers the loops that claim, by queue
  * @param runner runs the attempts of claimed jobs
  * @param owned the attempts whose results are not recorded yet
- * @param pauses the pauses and breakers
- * @param snapshot what polls have learned about an old snapshot
+ * @param pauses the paused queues and their circuit breakers
+ * @param snapshot tracks whether a long transaction keeps vacuum from removing dead rows
  * @param timer runs the timeouts of handlers
  * @param wakeUps connects requests to the worker
  */

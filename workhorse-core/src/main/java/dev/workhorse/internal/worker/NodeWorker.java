@@ -12,8 +12,9 @@ import dev.workhorse.internal.worker.dispatch.QueueSlots;
 import dev.workhorse.internal.worker.lease.CrashQuarantine;
 
 /**
- * The part of a worker that all job stores of a node share: handlers, slots and a timer.
- * It cannot be started again after {@link #close()}.
+ * The part of a worker that all job stores of a node share: the handlers, each queue's
+ * threads for running them (slots), and a timer. It cannot be started again after
+ * {@link #close()}.
  */
 public final class NodeWorker {
 
@@ -59,8 +60,8 @@ public final class NodeWorker {
 	}
 
 	/**
-	 * Add a spare slot for each handler whose database hangs. The spare slots stay until
-	 * the next call of this method.
+	 * Let each queue run one extra job for each of its handlers that is stuck on an
+	 * unresponsive database. The extra capacity stays until the next call of this method.
 	 * @param stuck the number of such handlers by queue
 	 */
 	public void replaceSlots(Map<String, Integer> stuck) {

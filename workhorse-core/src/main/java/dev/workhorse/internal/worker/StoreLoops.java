@@ -50,7 +50,8 @@ public record StoreLoops(String store, Idleness idleness) {
 			MDC.put(MDC_KEY, this.store);
 		}
 		catch (OutOfMemoryError ex) {
-			// the round must run, because it schedules the next one
+			// Go on without the MDC entry. The loop's iteration must run, because it
+			// schedules the next one.
 		}
 		try {
 			round.run();

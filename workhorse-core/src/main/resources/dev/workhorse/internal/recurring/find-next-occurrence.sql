@@ -1,4 +1,4 @@
--- Returns the milliseconds until the next future occurrence that this node can start.
+-- Returns the milliseconds until the next future run of any recurring job that this node can start.
 -- Locks: none.
 -- Index: recurring_job_next_idx.
 select ceil(date_part('epoch', recurring_job.next_at - workhorse.clock()) * 1000) as delay_ms

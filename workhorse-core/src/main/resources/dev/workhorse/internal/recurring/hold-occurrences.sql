@@ -1,5 +1,6 @@
--- Keeps retried or redriven occurrences of a recurring job from overlapping with its other runs. Blocks those of the
--- given jobs whose recurring job forbids overlap, until release-occurrences.sql finds that no other occurrence is live.
+-- Keeps retried or redriven runs (occurrences) of a recurring job from overlapping with its other runs. Blocks those of
+-- the given jobs whose recurring job forbids overlap, until release-occurrences.sql finds that no other occurrence is
+-- unfinished.
 -- Later occurrences with the same concurrency key that were never claimed are blocked too, so that all of them run in
 -- the order of that key.
 -- Locks: the job_run rows that this transaction has just inserted, and those of the later occurrences; skips locked

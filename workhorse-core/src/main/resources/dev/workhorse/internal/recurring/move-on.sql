@@ -1,8 +1,8 @@
--- Advances recurring jobs to their next planned times, after the caller has created or skipped the occurrences that
--- were due. :outcomes says what happened to each, and is null if no occurrence was due after all. A recurring job whose
--- next time cannot be computed is paused.
--- A new occurrence supersedes the previous one (:waiting_ids) if that has not started or is waiting for a retry. If the
--- previous one was already due, the new one inherits its position in the queue.
+-- Advances recurring jobs to their next planned times, after the caller has created or skipped the runs (occurrences)
+-- that were due. :outcomes says what happened to each, and is null if no occurrence was due after all. A recurring job
+-- whose next time cannot be computed is paused.
+-- A new occurrence replaces (supersedes) the previous one (:waiting_ids) if that has not started or is waiting for a
+-- retry. If the previous one was already due, the new one inherits its position in the queue.
 -- unsuccessful_since keeps the planned time of the first unsuccessful occurrence, until a later one succeeds. If
 -- overlap is allowed, an occurrence counts as unsuccessful only once it has ended.
 -- Locks: the caller has locked the recurring jobs and the jobs to supersede, with take-due.sql.

@@ -1,8 +1,8 @@
--- Lets retried or redriven occurrences of recurring jobs run, one at a time; hold-occurrences.sql has blocked them. For
--- each recurring job that has no other live job and no lingering handler, it releases the oldest blocked occurrence and
--- returns its queue.
--- A blocked occurrence whose type or payload differs from that of the recurring job's last job is superseded by that
--- job instead, so that old content never runs after newer content.
+-- Lets retried or redriven runs (occurrences) of recurring jobs run, one at a time; hold-occurrences.sql has blocked
+-- them. For each recurring job that has no other unfinished job, and no handler that still runs after its attempt
+-- ended, it releases the oldest blocked occurrence and returns its queue.
+-- A blocked occurrence whose type or payload differs from that of the recurring job's last job is not released. It ends
+-- as superseded (replaced) by that job, so that old content never runs after newer content.
 -- Locks: the job_run rows that it releases, and both rows of each job that it supersedes; skips locked ones.
 -- Indexes: job_run_schedule_idx, job_run_pk, job_pk, recurring_job_pk.
 with idle as materialized (

@@ -1,5 +1,6 @@
--- A subquery for the job_run rows of the recurring job named of_schedule that are not blocked: its last job, and its
--- retried or redriven occurrences. If the last job is itself retried or redriven, it is returned twice.
+-- A subquery for the job_run rows of the recurring job named of_schedule: its last job, and its earlier runs that were
+-- retried or redriven. Runs that hold-occurrences.sql has blocked to prevent an overlap are left out. If the last job
+-- is itself retried or redriven, it is returned twice.
 select job_run.*
 from workhorse.job_run
 where job_run.job_id = coalesce(

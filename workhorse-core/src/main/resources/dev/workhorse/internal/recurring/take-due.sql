@@ -1,14 +1,14 @@
--- Locks and returns the recurring jobs that are due, earliest first, so that the caller can create their next
--- occurrences. Covers those created at run time and those that this node declares. With :only_asked, it takes only
+-- Locks and returns the recurring jobs that are due, earliest first, so that the caller can create their next runs
+-- (occurrences). Covers those created at run time and those that this node declares. With :only_asked, it takes only
 -- those that an operator asked to run now. With :ahead_ms, it looks that far ahead, and takes only those that have no
--- live job.
+-- unfinished job.
 -- A due recurring job is left for a later call:
 -- - if it changed after the statement began, because its last job may be invisible to this snapshot;
 -- - if its last job has an expired lease, until that lease is recovered;
 -- - if no live node handles its type and it does not catch up on missed runs, until it is :late_ms late.
--- Unless overlap is allowed, running says whether an earlier occurrence or its lingering handler still runs. waiting_id
--- is the last job if that has not started or waits for a retry. The new occurrence supersedes that job, and takes over
--- its value of previous.
+-- Unless overlap is allowed, running says whether an earlier occurrence still runs, or has a lingering handler (one
+-- that still runs after its attempt ended). waiting_id is the last job if that has not started or waits for a retry.
+-- The new occurrence replaces (supersedes) that job, and inherits the member "previous" of its job.occurrence.
 -- With a fixed delay, next_at only says when to check again, and the run is due at delayed_due_at. That run supersedes
 -- the last job only if an operator asked for the run, or if the recurring job has changed its queue or type and no live
 -- node can run the last job. earlier_one_runs says whether a lingering handler runs, or a retried or redriven

@@ -1,5 +1,5 @@
--- Waits for and locks a row that an erasure needs, after try-lock-job-data.sql has found the row locked by another
--- transaction.
+-- Waits for and locks a row that must be changed to erase a job's personal data, after try-lock-job-data.sql has found
+-- the row locked by another transaction.
 -- Locks: that row of event, job_wait or job_run.
 -- Indexes: event_pk, job_wait_pk, job_run_pk.
 select case

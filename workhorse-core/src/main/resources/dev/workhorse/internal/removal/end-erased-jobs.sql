@@ -1,6 +1,7 @@
--- Cancels the unfinished jobs among those that are about to be erased, and returns the ones that a worker had claimed.
+-- Cancels the unfinished jobs among those whose personal data is about to be erased, and returns the ones that a worker
+-- had claimed.
 -- Unlike cancel-job.sql, it does not free their keys, and it ends a running job at once, so that its handler can store
--- nothing more. That handler is recorded in lingering_handler until it returns.
+-- nothing more. That handler is recorded as still running, in the table lingering_handler, until it returns.
 -- Children, and earlier jobs of the same key, need no special handling, because they are among the given jobs.
 -- Locks: the caller has locked the jobs and their job_run rows.
 -- Indexes: job_pk, job_run_pk.

@@ -1,6 +1,7 @@
--- Part of an erasure: removes the message and the stack trace from those errors of the parent job :id that were caused
--- by one of its erased children, :child_names, since they may quote the child's data. The member fatalChildren is
--- stored explicitly, because errors of schema version 1 name the child only in the message that is removed.
+-- Part of erasing the personal data of jobs: removes the message and the stack trace from those errors of the parent
+-- job :id that were caused by one of its erased children, :child_names, since they may quote the child's data. The JSON
+-- member fatalChildren, which names the children that caused the error, is stored explicitly, because errors of schema
+-- version 1 name the child only in the message that is removed.
 -- Locks: the caller has locked the job.
 -- Indexes: job_event_pk, job_outcome_pk.
 with replacement as (

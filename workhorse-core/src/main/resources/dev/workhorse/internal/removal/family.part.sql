@@ -1,6 +1,7 @@
--- Defines family (id): the jobs in root (id), plus all related jobs and events, at any depth, that an erasure must
--- erase with them. It includes the ids of removed jobs, because those may still have related jobs, or a history entry
--- that records their purge. The statement must begin with "with recursive".
+-- Defines family (id): the jobs in root (id), plus all related jobs and events, at any depth, that may have copied
+-- their personal data, and whose data must therefore be erased too. It includes the ids of removed jobs, because those
+-- may still have related jobs, or a history entry that records their purge. The statement must begin with "with
+-- recursive".
 family (id) as (
   select root.id from root
   union

@@ -1,4 +1,5 @@
--- Lists the given jobs, plus the related jobs and events that an erasure must erase with them (see family.part.sql).
+-- Lists the given jobs, plus the related jobs and events that may have copied their personal data, and whose data must
+-- therefore be erased too (see family.part.sql).
 -- Locks: none.
 -- Indexes: job_pk, job_child_uq, job_run_pk, checkpoint_pk, job_event_pk, job_failure_pk, job_link_pk,
 -- event_emitter_idx, job_origin_pk.

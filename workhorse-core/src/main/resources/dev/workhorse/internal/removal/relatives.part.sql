@@ -1,5 +1,6 @@
--- A subquery for the ids of the jobs and events that may contain data of the job or event given.id, and so must be
--- erased with it. It returns only direct relatives. An id may be null, or belong to a job that is no longer stored.
+-- A subquery for the ids of the jobs and events that may contain data of the job or event given.id, so that erasing its
+-- personal data must erase theirs too. It returns only directly related ones, such as children but not grandchildren.
+-- An id may be null, or belong to a job that is no longer stored.
 select job.id from workhorse.job where job.parent_id = given.id
 union all
 select job_link.job_id from workhorse.job_link where job_link.waiter_id = given.id and job_link.own

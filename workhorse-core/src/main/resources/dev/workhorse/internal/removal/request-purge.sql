@@ -1,6 +1,6 @@
--- Requests the purge of those of the given jobs that a worker has prefetched: claimed before it had a free slot
--- (job_run.ahead). Only that worker knows whether the handler has started, so the purge is carried out later, and only
--- if the handler has not.
+-- Requests the purge (deletion) of those of the given jobs that a worker has prefetched: claimed before it had a free
+-- thread (job_run.ahead). Only that worker knows whether the handler has started, so the purge is carried out later,
+-- and only if the handler has not.
 -- Locks: the caller has locked the job_run rows.
 -- Index: job_run_pk.
 update workhorse.job_run

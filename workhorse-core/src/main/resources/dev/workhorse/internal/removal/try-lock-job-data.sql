@@ -1,5 +1,6 @@
--- Tries to lock the rows that an erasure changes besides the given jobs themselves. Returns the first row that another
--- transaction has locked, or no row if all are locked now. event_id names a locked event, and wait_name a locked wait.
+-- Tries to lock the rows in other tables that must be changed to erase the personal data of the given jobs. Returns the
+-- first row that another transaction has locked, or no row if all are locked now. event_id names a locked event, and
+-- wait_name a locked wait.
 -- If both are null, the job_run row is locked. That can happen although the caller has locked the job, because only
 -- "for update" conflicts with the key share lock of a handler that is storing a step.
 -- Locks: each job's job_run row for update, its waits and its signals, and the given events. Never waits.

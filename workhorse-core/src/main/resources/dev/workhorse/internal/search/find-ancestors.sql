@@ -1,4 +1,5 @@
--- Finds the parent or emitter of each given job, and their ancestors, up to :max_levels.
+-- For each given job, finds its parent job, or the job that emitted the event that created it. Repeats that for the
+-- jobs found, up to :max_levels levels.
 -- Locks: none.
 -- Indexes: job_pk.
 with recursive link as (

@@ -1,6 +1,6 @@
--- Returns those of the given jobs that are occurrences and are not running, each with the name of its fold. The jobs of
--- one fold share a row in the list.
--- Failures fold only with those of the same class, so that no error hides behind another.
+-- Finds the search results that can be collapsed into one row: runs of the same recurring job that have the same state.
+-- Returns those of the given jobs that belong to a recurring job and are not running, each with its group key (fold).
+-- Failed runs are grouped only if their errors have the same class, so that no error hides behind another.
 -- Locks: none.
 -- Indexes: job_pk, job_outcome_pk, job_run_pk.
 select id, concat(state, ' ', schedule) as fold

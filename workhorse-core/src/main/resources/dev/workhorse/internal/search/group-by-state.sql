@@ -1,8 +1,9 @@
--- Groups jobs by the index that they were read from (pool) and by their label: a state, or ahead for a prefetched job.
--- A job that is retrying also has the label retrying.
--- It reads the given jobs, and up to :max_jobs from the index of each state.
--- The pool may-retry only adds candidates for the label retrying, and has the label none itself.
--- With :candidates, it returns the ids, and does not check which jobs are retrying.
+-- Counts jobs by state, for the state filters of a search. Returns one row for each pool and label. pool says from
+-- which index the jobs were read. label is their state, or "ahead" for a job that was claimed before a thread was free.
+-- A job that is retrying is also counted under the label "retrying".
+-- It reads the jobs in :ids, and up to :max_jobs from the index of each state.
+-- The pool "may-retry" only supplies more jobs to check for "retrying". Its own rows have the label "none".
+-- With :candidates, it also returns the job ids, and does not check which jobs are retrying.
 -- Locks: none.
 -- Indexes: job_run_pk, job_outcome_pk, job_run_ready_idx, job_run_running_idx, job_run_scheduled_idx,
 -- job_run_after_uq, job_run_setback_idx, job_outcome_finished_idx, job_outcome_kept_idx, job_event_pk.

@@ -1,6 +1,6 @@
 -- Reads the messages and stack traces of the given jobs in their order: those of the latest :max_errors attempts and
--- postponements, and of the outcome. Stops after the job that reaches :max_bytes. The text of the search is not a
--- parameter, because PostgreSQL can log parameters.
+-- postponements, and of the outcome. Stops after the job with which the total size reaches :max_bytes. The text of the
+-- search is not a parameter, because PostgreSQL can log parameters.
 -- Locks: none.
 -- Indexes: job_event_pk, job_outcome_pk.
 with recursive searched (row_no, total_bytes, messages, stacks) as (

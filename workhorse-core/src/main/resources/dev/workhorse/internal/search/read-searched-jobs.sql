@@ -1,6 +1,6 @@
--- Reads what a text search compares, for the given jobs in their order, and stops after the job that reaches
--- :max_bytes. A job that no longer exists has a row of nulls. The text is not a parameter, because it may be a key and
--- PostgreSQL can log parameters.
+-- Reads the columns in which the caller looks for a search text, for the given jobs in their order. Stops after the job
+-- with which the total size reaches :max_bytes. A job that no longer exists has a row of nulls. The text is not a
+-- parameter, because it may be a key and PostgreSQL can log parameters.
 -- Locks: none.
 -- Indexes: job_pk.
 with recursive searched (row_no, total_bytes, type, queue, tags, concurrency_key, key_scope, key_hash, key_length,

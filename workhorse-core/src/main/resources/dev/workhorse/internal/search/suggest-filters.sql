@@ -1,5 +1,7 @@
--- Lists up to :max_rows types, queues and tags each, the most frequent first. They come from nodes, recurring jobs, the
--- newest :max_jobs jobs, and a tenth as many live jobs and dead letters, which a frequent schedule cannot crowd out.
+-- Lists values to suggest in the filters of a job search: up to :max_rows job types, queues and tags each, the most
+-- frequent first. They come from nodes, recurring jobs, the newest :max_jobs jobs, and a tenth as many unfinished jobs
+-- and dead letters. Those two are read separately, because the newest jobs may all be runs of one frequent recurring
+-- job.
 -- Locks: none.
 -- Indexes: job_pk, job_run_pk, job_outcome_failed_idx, recurring_job_pk; it scans worker, which is small.
 with notable as materialized (

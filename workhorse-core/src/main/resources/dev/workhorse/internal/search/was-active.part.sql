@@ -1,6 +1,7 @@
--- Whether the job in the row named job was accepted, failed, was postponed or finished from :active_from until
--- :active_until. :ever_failed, :ever_postponed and :finished each require that kind. Only the latest postponement is
--- stored, so a job counts as postponed since the first postponement of that series.
+-- A condition on the row named job: something happened to the job between :active_from and :active_until. It was
+-- accepted, an attempt failed, it was postponed, or it finished. With :ever_failed, :ever_postponed or :finished, that
+-- particular thing must have happened in the period. Repeated postponements share one stored row, so a job counts as
+-- postponed for the whole time from the first of them to the latest.
 (
   (
     not (:ever_failed or :ever_postponed or :finished)

@@ -6,7 +6,7 @@
 --                   max_delay_ms, preserve
 --   of the job      job_id, created_at, key_expires_at
 --   at, placed_at   the time under the lock, and the time that all requests of the batch share
---   opens_at        when a debounce window that is reset begins
+--   opens_at        the start of the new debounce window, if the request resets the window
 -- The including statement adds any further conditions, and the clause "returning".
 update workhorse.job_run
 set queue = replacing.queue,

@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Whether this node still owns an attempt's job, as far as the node knows. The state only
  * moves forward, in the order of its constants, and may skip any of them. Several threads
- * can report on one attempt, so a weaker report never replaces a stronger one: a
- * superseded attempt stays superseded when the heartbeat finds its lease lost.
+ * can update it, and an earlier constant never replaces a later one. For example,
+ * {@code SUPERSEDED} (a newer job has replaced this one) stays when the heartbeat
+ * afterwards reports {@code LOST}.
  */
 public final class Ownership {
 
@@ -21,7 +22,10 @@ public final class Ownership {
 		/** The result is committed. */
 		RECORDED,
 
-		/** The lease has expired or was given up, or the job was erased or aborted. */
+		/**
+		 * The lease has expired or was given up, or an operator has erased the job's data
+		 * or aborted the attempt.
+		 */
 		LOST,
 
 		/** The lease is lost, because a newer execution has replaced the job. */
@@ -32,8 +36,10 @@ public final class Ownership {
 	private final AtomicReference<State> state = new AtomicReference<>(State.OWNED);
 
 	/**
-	 * This is not a state, because it must outlast the move to {@code LOST}. If the
-	 * heartbeat runs out of memory while it gives up the attempt, it has to try again.
+	 * The error that kept the attempt's result from being stored, if any. It is a
+	 * separate field instead of a {@code State}, because it must still be set after the
+	 * state has become {@code LOST}: if the heartbeat runs out of memory while it gives
+	 * up the attempt, it has to try again.
 	 */
 	private volatile @Nullable Throwable dropCause;
 
@@ -54,7 +60,8 @@ public final class Ownership {
 		return !isLoss(advanceTo((superseded) ? State.SUPERSEDED : State.LOST));
 	}
 
-	// Returns the previous state. A plain loop, because it must work on a full heap.
+	// Moves the state forward, and returns the previous state. Uses a plain loop that
+	// allocates nothing, because it must also work when the JVM is out of memory.
 	private State advanceTo(State next) {
 		State current = state();
 		while (current.compareTo(next) < 0 && !this.state.compareAndSet(current, next)) {
@@ -68,15 +75,17 @@ public final class Ownership {
 	}
 
 	/**
-	 * Note that the result may never reach the recorder, so that the heartbeat gives up
-	 * the lease. This allocates no memory.
+	 * Note that an error may have kept the attempt's result from being stored, so that
+	 * the heartbeat gives up the lease instead of renewing it forever. This allocates no
+	 * memory, so it also works after an {@code OutOfMemoryError}.
 	 */
 	void drop(Throwable cause) {
 		this.dropCause = cause;
 	}
 
 	/**
-	 * Why the result was dropped, {@code null} if it was not.
+	 * The error that may have kept the attempt's result from being stored, {@code null}
+	 * if there was none.
 	 */
 	public @Nullable Throwable dropCause() {
 		return this.dropCause;
@@ -102,14 +111,16 @@ public final class Ownership {
 	}
 
 	/**
-	 * Set the action for {@link #announceSettled()}. It may run more than once.
+	 * Set the action that {@link #announceSettled()} runs once the attempt's result is
+	 * stored or its lease is lost. The action may run more than once.
 	 */
 	public void onSettled(Runnable action) {
 		this.onSettled = action;
 	}
 
 	/**
-	 * Run the action that waits for this attempt to settle, if there is one.
+	 * Run the action that was set with {@link #onSettled}, if any, to signal that the
+	 * attempt's result is stored or its lease is lost.
 	 */
 	public void announceSettled() {
 		Runnable action = this.onSettled;

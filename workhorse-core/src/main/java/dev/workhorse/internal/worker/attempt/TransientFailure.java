@@ -5,8 +5,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The effects of a transient failure on its job and on the breaker. Permanent failures,
- * unreadable payloads and cancelled attempts have none.
+ * The effects of a transient failure on its job and on the circuit breaker of its queue.
+ * Permanent failures, unreadable payloads and cancelled attempts have no such record.
  *
  * @param errorType the class of the exception
  * @param isFailure whether the breaker counts the failure; false if the handler has asked

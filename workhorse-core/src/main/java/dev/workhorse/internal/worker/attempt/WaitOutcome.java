@@ -17,9 +17,9 @@ import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.UnexpectedRollbackException;
 
 /**
- * Decides the result of an attempt whose handler has reached a wait. The wait is stored
- * only if the handler let the {@link Suspension} propagate, and the work before the wait
- * was not rolled back.
+ * Decides the result of an attempt whose handler has asked to be suspended, for example
+ * until a timer or a signal. The job is suspended only if the handler let the
+ * {@link Suspension} propagate, and its work before that point was not rolled back.
  */
 public final class WaitOutcome {
 
@@ -61,8 +61,9 @@ public final class WaitOutcome {
 	}
 
 	/**
-	 * Fail the job permanently, because every further attempt would repeat the steps
-	 * before the wait and lose them again.
+	 * Create the error for a handler whose transaction was rolled back when it suspended
+	 * to wait. The failure is permanent, because every further attempt would repeat the
+	 * steps before the wait and lose them again.
 	 */
 	public static PermanentFailureException rolledBack(Suspension suspension, @Nullable Throwable cause) {
 		return new PermanentFailureException(("The transaction around the wait '%s' was rolled back, with the steps "

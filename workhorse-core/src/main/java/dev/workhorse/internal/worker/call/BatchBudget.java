@@ -17,7 +17,7 @@ public final class BatchBudget {
 	private volatile int jobsByResults = Integer.MAX_VALUE;
 
 	/**
-	 * Create the budget of a job type in a queue.
+	 * Create the memory budget for the batches of one job type in one queue.
 	 * @param slots how many batches may run at once
 	 */
 	public BatchBudget(int slots) {
@@ -30,7 +30,8 @@ public final class BatchBudget {
 	}
 
 	/**
-	 * How many jobs are expected to fit.
+	 * How many jobs a batch may have, so that their payloads and results are expected to
+	 * fit into its memory budget.
 	 */
 	public int jobs() {
 		return Math.min(this.jobs, this.jobsByResults);
@@ -41,7 +42,9 @@ public final class BatchBudget {
 	}
 
 	/**
-	 * Limit later batches to the number of results that fitted into a transaction.
+	 * Limit the size of later batches, after the results of a transactional batch have
+	 * exceeded the memory budget.
+	 * @param fitted how many results fitted into the budget
 	 */
 	void resultsOverflowed(int fitted) {
 		this.jobsByResults = Math.min(this.jobsByResults, fitted);

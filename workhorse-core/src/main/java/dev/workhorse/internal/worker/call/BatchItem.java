@@ -79,8 +79,10 @@ final class BatchItem implements JobItem<@Nullable Object> {
 	}
 
 	/**
-	 * Store a success in this item.
-	 * @return the result as JSON text, if it does not fit into memory
+	 * Mark this item as succeeded, and keep its result in memory if the batch's budget
+	 * allows.
+	 * @return {@code null} normally; the result as JSON text if it exceeds the budget, so
+	 * that the caller must store it now
 	 */
 	private synchronized @Nullable String decide(@Nullable Object result) {
 		requireOpen();
@@ -103,8 +105,9 @@ final class BatchItem implements JobItem<@Nullable Object> {
 		}
 		if (!transactional && inTransaction && TransactionSynchronizationManager.isSynchronizationActive()) {
 			TransactionSynchronizationManager.registerSynchronization(new UndoOnRollback());
-			// This callback also notices a rollback to a savepoint, and a commit that
-			// PostgreSQL turns into a rollback.
+			// Also register with Workhorse's own rollback callback. Unlike the
+			// synchronization above, it notices a rollback to a savepoint, and a commit
+			// that PostgreSQL turns into a rollback.
 			this.attempt.context().afterRollback(this::undoSuccess);
 		}
 		this.result = json;
@@ -127,8 +130,8 @@ final class BatchItem implements JobItem<@Nullable Object> {
 		this.error = Objects.requireNonNull(error, "'error' must not be null");
 		this.decided = true;
 		rememberLogContext();
-		// Note the pause now, because a timeout or a stop discards the results of the
-		// batch
+		// If the error asks to pause the queue, note that now, because a timeout or a
+		// shutdown would discard the results of the batch.
 		RetryDecision.notePause(error, this.attempt);
 	}
 

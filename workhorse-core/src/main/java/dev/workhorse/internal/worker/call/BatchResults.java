@@ -33,7 +33,8 @@ final class BatchResults {
 	}
 
 	/**
-	 * Reserve memory for a result until the call ends. The first result always fits.
+	 * Reserve memory for a result until the handler call ends. The first result of a call
+	 * is always accepted, whatever its size.
 	 * @return whether it fits
 	 */
 	synchronized boolean keep(String result) {
@@ -46,7 +47,8 @@ final class BatchResults {
 	}
 
 	/**
-	 * Record a success before the call ends, and slow the handler down to the pace of the
+	 * Store a successful result now, instead of keeping it in memory until the handler
+	 * returns. Blocks the handler while too many results wait to be written to the
 	 * database.
 	 */
 	void recordNow(Attempt attempt, String result) {

@@ -35,7 +35,8 @@ public final class BatchRunner {
 	}
 
 	/**
-	 * Run a batch on this thread, and release the jobs beyond its budget.
+	 * Run a batch on this thread. Jobs whose payloads exceed the batch's memory budget
+	 * are returned to the queue.
 	 * @return whether the handler was called
 	 */
 	public boolean run(List<Attempt> attempts, BatchBudget budget) {

@@ -3,7 +3,7 @@
  * order:
  * <ol>
  * <li>{@code AttemptRunner} turns claimed jobs into attempts.</li>
- * <li>{@code CallSupervisor} has the whole course: it begins the attempts, starts the
+ * <li>{@code CallSupervisor} controls the sequence: it begins the attempts, starts the
  * timeout, makes the call, and reports and records the results.</li>
  * <li>{@code HandlerInvoker} reads the payload, invokes the handler, and turns its return
  * value or exception into a result.</li>

@@ -36,8 +36,8 @@ public final class Batch {
 
 	/**
 	 * The size of the largest batch that an attempt may join. The size is halved with
-	 * each retry, so that a job that fails every call does not use up the attempts of
-	 * other jobs.
+	 * each retry of the job. A job that makes every handler call fail is thus soon
+	 * isolated, and does not use up the attempts of other jobs.
 	 */
 	static int maxSize(HandlerDefinition handler, int attempt, int maxAttempts, int crashes) {
 		if (crashes > 0 || (attempt > 1 && attempt >= maxAttempts)) {

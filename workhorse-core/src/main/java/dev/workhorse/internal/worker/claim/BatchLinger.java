@@ -13,15 +13,16 @@ import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.sql.SchemaJdbc;
 
 /**
- * Applies the batch linger: keeps a job type out of a queue's claims until a full batch
- * is ready, or its oldest job has waited for the configured time. Used by the
- * dispatcher's thread only.
+ * Delays claims so that batches can fill (the batch linger). Keeps a job type out of a
+ * queue's claims until a full batch is ready, or its oldest job has waited for the
+ * configured time. Used by the dispatcher's thread only.
  */
 final class BatchLinger {
 
 	/**
-	 * How long to skip the checks behind a backlog of other types, where jobs wait anyway
-	 * and the checks are costly.
+	 * How long to stop checking whether batches are full, once a check has run into a
+	 * backlog of other job types. Behind such a backlog, jobs wait anyway and the checks
+	 * are costly.
 	 */
 	private static final Duration SKIP_DURING_BACKLOG = Duration.ofMillis(250);
 
@@ -61,7 +62,8 @@ final class BatchLinger {
 			Batching batching = Objects.requireNonNull(handler.batching());
 			Duration left = batching.linger().minus(ready.longestWait());
 			if (ready.maxSizes().size() == batching.size() || left.compareTo(Duration.ZERO) <= 0) {
-				// a larger claim would also take the start of the next batch
+				// Claim at most one full batch. A larger claim would also take jobs that
+				// should wait for the next batch to fill.
 				maxJobs = Math.min(maxJobs, batching.size());
 			}
 			else {
@@ -84,7 +86,8 @@ final class BatchLinger {
 	record Claimable(Set<String> types, int maxJobs, Duration untilNext) {
 
 		/**
-		 * Shorten the wait after a claim, so that the jobs it left out are not forgotten.
+		 * Shorten the wait before the next claim, so that jobs that were held back to
+		 * fill a batch, or cut off by {@code maxJobs}, are claimed in time.
 		 */
 		SlotClaim adjust(SlotClaim claim) {
 			Duration wait = (claim.jobs().size() == this.maxJobs) ? Duration.ZERO : this.untilNext;

@@ -6,15 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The jobs that a node asks a queue for.
+ * Describes which jobs a node wants to claim from a queue.
  *
  * @param queue the queue
  * @param types the job types that the node handles
- * @param ahead the types it may claim ahead of free slots, {@code null} for a claim for
- * free slots, which takes any job
+ * @param ahead for a claim that prefetches jobs before threads are free, the types that
+ * it may take; {@code null} for an ordinary claim, which takes any of {@code types}
  * @param maxJobs how many jobs to claim at most
- * @param after the positions after which to begin, in order; each applies up to the
- * priority of the next one
+ * @param after the queue positions after which to begin reading, in order; each applies
+ * up to the priority of the next one
  */
 public record ClaimRequest(String queue, Collection<String> types, @Nullable Collection<String> ahead, int maxJobs,
 		List<ClaimCursor> after) {

@@ -13,15 +13,17 @@ import dev.workhorse.internal.worker.claim.KeyScans.Slice;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The report of {@code search_keys.sql}.
+ * What {@code search_keys.sql} has found out about the concurrency keys of a queue.
  *
- * @param keys the open keys, {@code null} if there are too many
- * @param ranks the ranks that it has read
+ * @param keys the keys that can start a job now, {@code null} if there are too many to
+ * track
+ * @param ranks the negated priorities that it has read
  * @param missedJobs whether it could not check the keys of all new jobs
  * @param rateBlocksKey whether a used-up rate blocks a key that it has checked
  * @param at the database's time
- * @param untilExpiry how long until a start stops counting
- * @param slice the slice that it has read
+ * @param untilExpiry how long until an earlier job start stops counting against a rate
+ * limit
+ * @param slice the portion of all keys that it has scanned
  */
 record KeyReport(@Nullable List<String> keys, List<Integer> ranks, boolean missedJobs, boolean rateBlocksKey,
 		Instant at, Duration untilExpiry, Slice slice) {

@@ -7,32 +7,36 @@ import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.worker.scan.OldSnapshot;
 
 /**
- * Scans all concurrency keys of a queue that have ready jobs, one slice with each claim.
- * A requested scan reads its slices in quick succession. Otherwise, about one slice is
- * read each second. Under an old snapshot, only requested scans run, and each full scan
- * of the queue requests one.
+ * Scans all concurrency keys of a queue that have ready jobs, one portion (slice) with
+ * each claim. After {@link #request()}, the slices are read in quick succession.
+ * Otherwise, about one slice is read each second. While a long transaction holds back
+ * vacuum, only requested scans run, and one is requested whenever a claim is due to read
+ * the queue from its start.
  */
 final class KeyScans {
 
 	/**
-	 * The keys per slice. Decides how soon a key is found that became open without a
-	 * hint.
+	 * How many concurrency keys one claim reads. This determines how soon the scan finds
+	 * a key that has become able to start a job without any notification.
 	 */
 	static final int SLICE = 2_500;
 
 	/**
-	 * The pause after a slice, per key, so that requested scans cannot keep the database
-	 * busy.
+	 * How long a requested scan pauses between claims, for each key that the last claim
+	 * has read. This keeps such scans from occupying the database.
 	 */
 	private static final Duration PAUSE = Duration.ofNanos(100_000);
 
 	/**
-	 * Less than the usual poll interval, so that a slice comes with each poll's claim.
+	 * The min time between two portions of the background scan of keys. It is less than
+	 * the usual poll interval, so that the claim after each poll reads a portion.
 	 */
 	private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(500);
 
 	/**
-	 * More than the usual poll interval, so that a slice rarely needs a claim of its own.
+	 * The max time between two portions of the background scan of keys. It is more than
+	 * the usual poll interval, so that an extra claim is rarely needed just to continue
+	 * the scan.
 	 */
 	private static final Duration LONGEST_INTERVAL = Duration.ofMillis(1_100);
 
@@ -42,7 +46,10 @@ final class KeyScans {
 
 	private String afterKey = RoundRobinCursor.BEFORE_ALL_KEYS;
 
-	/** How many more times the scan must reach the last key to satisfy all requests. */
+	/**
+	 * How many more times the scan must reach the last concurrency key, so that every key
+	 * has been read since the latest {@link #request()}.
+	 */
 	private int requestedEnds;
 
 	private long slicedAt = NodeClock.nanos();
@@ -84,7 +91,8 @@ final class KeyScans {
 	}
 
 	/**
-	 * Move past the slice that a claim has read.
+	 * Move the scan position past the portion (slice) of concurrency keys that a claim
+	 * has just read.
 	 * @return whether this one slice covered all keys
 	 */
 	boolean end(Slice slice) {
@@ -107,7 +115,8 @@ final class KeyScans {
 	}
 
 	/**
-	 * How long until the next slice must be read.
+	 * How long until the next claim is needed to continue the scan. Each claim reads one
+	 * portion (slice) of the concurrency keys.
 	 */
 	Duration untilNext() {
 		if (this.requestedEnds > 0) {

@@ -13,15 +13,15 @@ import dev.workhorse.internal.worker.claim.PostgresClaims.Claim;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer of {@code claim-within-limits.sql}.
+ * The result of {@code claim-within-limits.sql}.
  *
  * @param claim the jobs
  * @param capacity how many jobs the limits allowed
- * @param stop where the round robin over the keys stopped
- * @param stoppedEarly whether it has not looked at all keys: it has skipped many full
- * ones, or others have taken jobs that it had found
- * @param skippedBusyKey whether it has skipped a key that others have locked, or jobs
- * that have just become ready
+ * @param stop where the round robin over the concurrency keys stopped
+ * @param stoppedEarly whether the claim has not looked at all keys, because it skipped
+ * many that were at their limit, or other nodes took jobs that it had found
+ * @param skippedBusyKey whether it has skipped a key that another transaction has locked,
+ * or jobs that have just become ready
  * @param untilRateAllows how long until the used-up rate of the queue or of a skipped key
  * allows another start, {@code null} if none is used up
  * @param progress the facts that let later claims read less
@@ -40,7 +40,7 @@ record LimitedClaim(Claim claim, int capacity, RoundRobinCursor stop, boolean st
 	static LimitedClaim read(ResultSet rows, String queue, QueueSettings settings, RoundRobinCursor start)
 			throws SQLException {
 		if (!rows.next()) {
-			// the queue is paused
+			// The statement returns no row if the queue is paused.
 			return new LimitedClaim(Claim.NOTHING, 0, start, false, false, null, new Progress(null, null));
 		}
 		String key = rows.getString("at_key");
@@ -67,11 +67,12 @@ record LimitedClaim(Claim claim, int capacity, RoundRobinCursor stop, boolean st
 	}
 
 	/**
-	 * The facts of a claim that let later ones read less.
+	 * What a claim has found out that lets later claims read fewer rows.
 	 *
 	 * @param earliestStart the earliest start of the running jobs, {@code null} if it did
 	 * not count them
-	 * @param openKeys what it has found of the open keys, {@code null} if it did not look
+	 * @param openKeys its report on the concurrency keys that can start a job,
+	 * {@code null} if it did not look for them
 	 */
 	record Progress(@Nullable Instant earliestStart, @Nullable KeyReport openKeys) {
 	}

@@ -14,7 +14,8 @@ import dev.workhorse.internal.loop.NodeClock;
 final class Peers {
 
 	/**
-	 * How long an answer is cached. A node that joins meanwhile finds its first jobs by
+	 * How long the result of comparing this node with the other nodes is cached. A node
+	 * that joins meanwhile may get no notification, and then finds its first jobs by
 	 * polling.
 	 */
 	private static final long VALID = Duration.ofSeconds(1).toNanos();

@@ -9,13 +9,17 @@ import java.util.TreeMap;
 import dev.workhorse.internal.worker.scan.ScanOverlap;
 
 /**
- * Where the claims of one queue begin between two full scans: at a cursor for each
- * priority that this node has claimed. Other priorities are read from their start, so a
- * job of a new priority is found at once. Used by the dispatcher's thread only.
+ * Remembers where in a queue the last claims stopped, so that the next claim need not
+ * read from the start. There is one cursor for each priority that this node has claimed.
+ * Other priorities are read from their start, so a job of a new priority is found at
+ * once. Used by the dispatcher's thread only.
  */
 final class QueueCursors {
 
-	/** By rank. The default priority is always among them. */
+	/**
+	 * The cursor of each priority, keyed by the negated priority. The default priority
+	 * always has one.
+	 */
 	private final NavigableMap<Integer, ClaimCursor> cursors = new TreeMap<>();
 
 	QueueCursors() {
@@ -23,9 +27,10 @@ final class QueueCursors {
 	}
 
 	/**
-	 * Begin a claim.
-	 * @param since the time from which it must read at the latest
-	 * @return its cursors
+	 * Return the positions from which the next claim reads the queue, after moving back
+	 * any cursor that is past the given time.
+	 * @param since the claim must see all jobs that became due at or after this time
+	 * @return the positions, in the order of claims
 	 */
 	List<ClaimCursor> begin(Instant since) {
 		this.cursors

@@ -8,8 +8,9 @@ import dev.workhorse.internal.worker.scan.OldSnapshot;
 import dev.workhorse.internal.worker.scan.ScanOverlap;
 
 /**
- * Decides where each claim of one queue begins to read: at the {@link QueueCursors}, or
- * as far back as the {@link ScanOverlap} demands.
+ * Decides where each claim of one queue begins to read. That is where the previous claim
+ * stopped ({@link QueueCursors}), or earlier if the {@link ScanOverlap} requires
+ * re-reading a period, to find jobs that were committed late.
  */
 final class QueueScan {
 
@@ -33,16 +34,18 @@ final class QueueScan {
 	}
 
 	/**
-	 * Begin a claim.
-	 * @param minFullScanInterval how long it can do without a full scan
-	 * @return the request with its cursors
+	 * Choose where the next claim begins to read the queue.
+	 * @param minFullScanInterval the min time between two claims that read the queue from
+	 * its start
+	 * @return the request, with the positions from which to read
 	 */
 	ClaimRequest begin(ClaimRequest request, Duration minFullScanInterval) {
 		return request.from(this.cursors.begin(this.overlap.begin(minFullScanInterval)));
 	}
 
 	/**
-	 * Let the next claim read the jobs that this one had to leave.
+	 * If a claim had to skip due jobs, for example because of a pause, make the next
+	 * claim read back to the earliest of them.
 	 */
 	void keepLeftJobs(Claim claim) {
 		Instant since = claim.leftSince();
@@ -52,11 +55,13 @@ final class QueueScan {
 	}
 
 	/**
-	 * Move past the jobs of a claim, unless it may have skipped others.
+	 * Advance the cursors past the jobs that a claim has taken, unless it may have
+	 * skipped other jobs that this node can run.
 	 * @param full whether it stopped because it had enough jobs
 	 */
 	void advance(ClaimRequest request, Claim claim, boolean full) {
-		// a claim ahead that is not full may have left out jobs that need a free slot
+		// A prefetching claim takes only some kinds of jobs. If it found fewer than it
+		// asked for, it may have passed over others, so the cursors must not advance.
 		if (coversAllTypes(request) && (full || request.ahead() == null)) {
 			this.cursors.advance(claim.positions(), full);
 		}

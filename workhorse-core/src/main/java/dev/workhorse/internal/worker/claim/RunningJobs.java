@@ -12,13 +12,16 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
  * Remembers the earliest start of a queue's running jobs, so that the next count of these
- * jobs can skip the dead rows that an old snapshot keeps. The count stays exact, because
- * a job that runs now either ran at the last count or was claimed after it.
+ * jobs can skip older index entries. Those belong to ended jobs, and pile up while a long
+ * transaction holds back vacuum. The count stays exact, because a job that runs now
+ * either ran at the last count or was claimed after it.
  */
 final class RunningJobs {
 
 	/**
-	 * A safety margin for claims by nodes that take the queue's lock late, or not at all.
+	 * How much further back than strictly needed the next count of running jobs looks.
+	 * This covers claims by nodes that take the queue's advisory lock late, or not at
+	 * all.
 	 */
 	private static final Duration MARGIN = Duration.ofSeconds(1);
 
@@ -41,9 +44,10 @@ final class RunningJobs {
 	}
 
 	/**
-	 * End a claim.
-	 * @param earliestStart the earliest start of the jobs that it counted, {@code null}
-	 * if it did not count
+	 * After a claim, remember from which start time the next count of running jobs must
+	 * read.
+	 * @param earliestStart the earliest start of the running jobs that the claim counted,
+	 * {@code null} if it did not count
 	 */
 	void end(@Nullable Instant earliestStart) {
 		if (earliestStart != null) {

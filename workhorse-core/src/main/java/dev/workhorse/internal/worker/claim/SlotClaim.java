@@ -6,15 +6,18 @@ import java.util.List;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 
 /**
- * The answer to a claim for free slots.
+ * The result of claiming jobs for a queue's free handler threads (slots).
  *
- * @param jobs the jobs
- * @param untilNext if there are fewer than there are free slots, how long to wait before
- * claiming again unless woken
+ * @param jobs the claimed jobs
+ * @param untilNext if fewer jobs were claimed than threads are free, how long to wait
+ * before claiming again unless woken
  */
 public record SlotClaim(List<ClaimedJob> jobs, Duration untilNext) {
 
-	/** The wait of a dispatcher that relies on wake-ups and polls. */
+	/**
+	 * A long wait before the next claim. It is used when nothing is expected to become
+	 * claimable, because a notification or a poll ends the wait early if something does.
+	 */
 	public static final Duration UNTIL_WOKEN = Duration.ofMinutes(1);
 
 	static final SlotClaim NOTHING = new SlotClaim(List.of(), UNTIL_WOKEN);

@@ -1,17 +1,19 @@
 /**
  * Claims jobs, in the order and within the limits of their queue, and forms batches.
  * <p>
- * A claim for a free slot counts as an attempt. A claim ahead of free slots sets
- * {@code ahead} until a heartbeat or step shows that the job has begun. Earlier
- * {@code crashes} stop counting after a step, since a workflow may outlive many nodes.
- * Limits also count the rows of {@code lingering_handler}, which are inserted by the
- * transaction that ends an attempt whose handler still runs. Only the first job of an
- * ordered key can be claimed, whatever its state, so order does not depend on the
- * promoter.
+ * A job that is claimed for a free handler thread uses up an attempt. A job that is
+ * prefetched before a thread is free has {@code job_run.ahead} set, until a heartbeat or
+ * a checkpoint shows that it has begun. A job's count of node {@code crashes} starts
+ * again after a checkpoint, since a workflow may outlive many nodes. Limits also count
+ * handlers that still run after their attempt has ended: the transaction that ends such
+ * an attempt inserts a row into {@code lingering_handler}. In an ordered queue, only the
+ * first job of each concurrency key can be claimed, whatever its state, so the order does
+ * not depend on when jobs are made ready.
  * <p>
- * {@code Shortcuts} only choose where a claim of a limited queue looks. Limits and order
- * are decided under the locks, so a shortcut can delay a job but never start a wrong one.
- * The exception is the count for a total limit, which {@code RunningJobs} keeps exact.
+ * The class {@code Shortcuts} only narrows down where a claim of a queue with limits
+ * looks. Limits and order are checked under locks, so it can delay a job but never start
+ * a wrong one. The exception is the count of running jobs for the limit of a whole queue,
+ * which relies on {@code RunningJobs} being exact.
  */
 @NullMarked
 package dev.workhorse.internal.worker.claim;
