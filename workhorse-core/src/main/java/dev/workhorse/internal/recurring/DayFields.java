@@ -22,16 +22,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class DayFields {
 
-	private static final int DAY = 3;
+	private static final int DAY_OF_MONTH_INDEX = 3;
 
-	private static final int WEEKDAY = 5;
+	private static final int DAY_OF_WEEK_INDEX = 5;
 
-	private static final int DAYS = 31;
+	private static final int MAX_DAYS_IN_MONTH = 31;
 
 	/**
 	 * Seven sample months of 31 days, which begin on a Monday, a Tuesday, and so on.
 	 */
-	private static final List<YearMonth> MONTHS = IntStream.of(2018, 2019, 2020, 2026, 2021, 2022, 2023)
+	private static final List<YearMonth> SAMPLE_MONTHS = IntStream.of(2018, 2019, 2020, 2026, 2021, 2022, 2023)
 		.mapToObj((year) -> YearMonth.of(year, 1))
 		.toList();
 
@@ -52,7 +52,7 @@ final class DayFields {
 	static @Nullable DayFields ifBothAreSet(Recurrence recurrence) {
 		String cron = recurrence.cron();
 		List<String> fields = (cron != null) ? List.of(cron.strip().split("\\s+")) : List.of();
-		boolean both = fields.size() > WEEKDAY && isSet(fields.get(DAY)) && isSet(fields.get(WEEKDAY));
+		boolean both = fields.size() > DAY_OF_WEEK_INDEX && isSet(fields.get(DAY_OF_MONTH_INDEX)) && isSet(fields.get(DAY_OF_WEEK_INDEX));
 		return (both) ? new DayFields(recurrence, fields) : null;
 	}
 
@@ -66,10 +66,10 @@ final class DayFields {
 	 * {@code 1-7 * MON}, and so matches in every month.
 	 */
 	boolean lookUnintended() {
-		Recurrence ofMonth = ofMonth();
-		Recurrence ofWeek = Recurrence.cron("0 0 0 * * " + this.fields.get(WEEKDAY));
-		return days(ofMonth, MONTHS.get(0)).cardinality() < DAYS
-				&& MONTHS.stream().anyMatch((month) -> !days(ofMonth, month).intersects(days(ofWeek, month)));
+		Recurrence ofMonth = dayOfMonthRecurrence();
+		Recurrence ofWeek = Recurrence.cron("0 0 0 * * " + this.fields.get(DAY_OF_WEEK_INDEX));
+		return matchingDays(ofMonth, SAMPLE_MONTHS.get(0)).cardinality() < MAX_DAYS_IN_MONTH
+				&& SAMPLE_MONTHS.stream().anyMatch((month) -> !matchingDays(ofMonth, month).intersects(matchingDays(ofWeek, month)));
 	}
 
 	/**
@@ -82,12 +82,12 @@ final class DayFields {
 			.limit(3)
 			.map(this::date)
 			.toList();
-		String otherDays = otherDays();
+		String otherDays = unmatchedDaysOfMonth();
 		return ("its cron expression '%s' requires both the day of the month and the day of the week, so it runs next "
 				+ "on %s, %s and %s. Unix cron and JobRunr require only one of them. To run on either day, use two "
 				+ "schedules, '%s' and '%s'%s")
-			.formatted(this.recurrence.cron(), next.get(0), next.get(1), next.get(2), with(WEEKDAY, "*"),
-					with(DAY, Objects.requireNonNullElse(otherDays, "*")),
+			.formatted(this.recurrence.cron(), next.get(0), next.get(1), next.get(2), cronWithField(DAY_OF_WEEK_INDEX, "*"),
+					cronWithField(DAY_OF_MONTH_INDEX, Objects.requireNonNullElse(otherDays, "*")),
 					(otherDays != null) ? "" : ", which both run on a day that matches both");
 	}
 
@@ -108,12 +108,12 @@ final class DayFields {
 	 * field.
 	 * @return the field, or {@code null} if those days differ from month to month
 	 */
-	private @Nullable String otherDays() {
-		if (this.fields.get(DAY).contains("L") || this.fields.get(DAY).contains("W")) {
+	private @Nullable String unmatchedDaysOfMonth() {
+		if (this.fields.get(DAY_OF_MONTH_INDEX).contains("L") || this.fields.get(DAY_OF_MONTH_INDEX).contains("W")) {
 			return null;
 		}
-		BitSet others = days(ofMonth(), MONTHS.get(0));
-		others.flip(1, DAYS + 1);
+		BitSet others = matchingDays(dayOfMonthRecurrence(), SAMPLE_MONTHS.get(0));
+		others.flip(1, MAX_DAYS_IN_MONTH + 1);
 		List<String> ranges = new ArrayList<>();
 		int first = others.nextSetBit(1);
 		while (first > 0) {
@@ -124,17 +124,17 @@ final class DayFields {
 		return String.join(",", ranges);
 	}
 
-	private String with(int index, String field) {
+	private String cronWithField(int index, String field) {
 		List<String> changed = new ArrayList<>(this.fields);
 		changed.set(index, field);
 		return String.join(" ", changed);
 	}
 
-	private Recurrence ofMonth() {
-		return Recurrence.cron("0 0 0 " + this.fields.get(DAY) + " * *");
+	private Recurrence dayOfMonthRecurrence() {
+		return Recurrence.cron("0 0 0 " + this.fields.get(DAY_OF_MONTH_INDEX) + " * *");
 	}
 
-	private static BitSet days(Recurrence atMidnight, YearMonth month) {
+	private static BitSet matchingDays(Recurrence atMidnight, YearMonth month) {
 		BitSet days = new BitSet();
 		Instant start = month.atDay(1).atStartOfDay().toInstant(ZoneOffset.UTC);
 		Stream.iterate(atMidnight.next(start.minusSeconds(1)), atMidnight::next)

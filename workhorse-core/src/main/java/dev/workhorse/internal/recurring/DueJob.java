@@ -41,7 +41,7 @@ record DueJob(String name, JobDefinition job, @Nullable String occurrence, Tick 
 	 * A run of a recurring job counts as late if it is noticed more than this long after
 	 * its planned time, which means that no node was running to start it.
 	 */
-	static final Duration LATE = Duration.ofMinutes(1);
+	static final Duration LATE_THRESHOLD = Duration.ofMinutes(1);
 
 	/**
 	 * Read a due recurring job. If this node cannot compute its times, it is reported as
@@ -70,7 +70,7 @@ record DueJob(String name, JobDefinition job, @Nullable String occurrence, Tick 
 		if (planned == null) {
 			return new DueJob(name, job, null, tick, untilNext, null, null);
 		}
-		boolean isLate = tick.late().compareTo(LATE) > 0 || row.getBoolean("unattended");
+		boolean isLate = tick.late().compareTo(LATE_THRESHOLD) > 0 || row.getBoolean("unattended");
 		String runNow = row.getString("run_now");
 		OccurrenceOutcome outcome = OccurrenceOutcome.STARTED;
 		if (isLate && recurrence.catchUp()) {

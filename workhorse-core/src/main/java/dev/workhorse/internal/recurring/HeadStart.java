@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class HeadStart {
 
-	static final Duration LENGTH = Duration.ofMillis(40);
+	static final Duration LEAD_TIME = Duration.ofMillis(40);
 
 	/**
 	 * Allows only one job store at a time to create jobs ahead of their due time, because
 	 * doing so holds a connection until they are due.
 	 */
-	private static final Semaphore PERMIT = new Semaphore(1);
+	private static final Semaphore EARLY_START_PERMIT = new Semaphore(1);
 
 	/**
 	 * When the next run of a recurring job is due, in terms of {@link NodeClock};
@@ -41,7 +41,7 @@ final class HeadStart {
 		if (this.dueAt == null || delay.toNanos() < this.dueAt - now) {
 			this.dueAt = now + delay.toNanos();
 		}
-		return (delay.compareTo(LENGTH) > 0) ? delay.minus(LENGTH) : delay;
+		return (delay.compareTo(LEAD_TIME) > 0) ? delay.minus(LEAD_TIME) : delay;
 	}
 
 	/**
@@ -60,8 +60,8 @@ final class HeadStart {
 	 * @return the work's result, or an empty list if another early start is under way or
 	 * the due time did not arrive. The jobs are then created normally, once they are due.
 	 */
-	static <T> List<T> attempt(Supplier<List<T>> work) {
-		if (!PERMIT.tryAcquire()) {
+	static <T> List<T> tryEarlyStart(Supplier<List<T>> work) {
+		if (!EARLY_START_PERMIT.tryAcquire()) {
 			return List.of();
 		}
 		try {
@@ -71,7 +71,7 @@ final class HeadStart {
 			return List.of();
 		}
 		finally {
-			PERMIT.release();
+			EARLY_START_PERMIT.release();
 		}
 	}
 
@@ -84,7 +84,7 @@ final class HeadStart {
 		if (left.isNegative()) {
 			return;
 		}
-		long end = System.nanoTime() + Math.min(left.toNanos(), LENGTH.toNanos());
+		long end = System.nanoTime() + Math.min(left.toNanos(), LEAD_TIME.toNanos());
 		while (end - System.nanoTime() > 0) {
 			LockSupport.parkNanos(end - System.nanoTime());
 		}

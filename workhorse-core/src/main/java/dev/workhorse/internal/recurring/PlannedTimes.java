@@ -20,7 +20,7 @@ final class PlannedTimes {
 	 * Throw if a recurring job would never run, because none of its planned times lies
 	 * between its start and its end.
 	 */
-	static void requireOne(Recurrence recurrence) {
+	static void requireAtLeastOneRun(Recurrence recurrence) {
 		Instant from = recurrence.from();
 		if (from != null && first(recurrence, from).isEmpty()) {
 			throw new InvalidRequestException("until", "at or after the first planned time",
@@ -55,11 +55,11 @@ final class PlannedTimes {
 	 * starts "now" runs. Also returns {@code null} once the schedule has ended, because
 	 * the record that this run already happened may have been deleted.
 	 */
-	static @Nullable Instant justStarted(Recurrence recurrence, Instant now) {
+	static @Nullable Instant firstTimeIfJustPassed(Recurrence recurrence, Instant now) {
 		return Optional.ofNullable(recurrence.from())
 			.filter((from) -> includes(recurrence, now))
 			.flatMap((from) -> first(recurrence, from))
-			.filter((first) -> !first.isAfter(now) && first.isAfter(now.minus(DueJob.LATE)))
+			.filter((first) -> !first.isAfter(now) && first.isAfter(now.minus(DueJob.LATE_THRESHOLD)))
 			.orElse(null);
 	}
 

@@ -29,7 +29,7 @@ public final class RecoveredOccurrences {
 	private static final SqlStatement RELEASE_OCCURRENCES = SqlStatement.load(RecoveredOccurrences.class,
 			"release-occurrences.sql");
 
-	private static final String RELEASE = "release of occurrences";
+	private static final String RELEASE_LOCK_NAME = "release of occurrences";
 
 	private RecoveredOccurrences() {
 	}
@@ -58,7 +58,7 @@ public final class RecoveredOccurrences {
 	 * has just retried or redriven.
 	 */
 	public static List<String> releaseInTransaction(SchemaJdbc jdbc) {
-		return jdbc.tryLock(RELEASE)
+		return jdbc.tryLock(RELEASE_LOCK_NAME)
 				? jdbc.query(RELEASE_OCCURRENCES, new MapSqlParameterSource(), (row, index) -> row.getString("queue"))
 				: List.of();
 	}
@@ -69,7 +69,7 @@ public final class RecoveredOccurrences {
 	 * overlap.
 	 */
 	public static void preventReleases(SchemaJdbc jdbc) {
-		jdbc.holdOff(RELEASE);
+		jdbc.holdOff(RELEASE_LOCK_NAME);
 	}
 
 }

@@ -21,9 +21,9 @@ final class ScheduleWarnings {
 
 	private static final Logger logger = LoggerFactory.getLogger(PostgresRecurringJobs.class);
 
-	private final Repeats repeats = new Repeats();
+	private final Repeats checkedCronExpressions = new Repeats();
 
-	private final Once zones = new Once();
+	private final Once zoneNotices = new Once();
 
 	/**
 	 * Check a schedule that a handler declares.
@@ -68,10 +68,10 @@ final class ScheduleWarnings {
 	 * once. The schedule's name may identify a person, so it is logged but not stored.
 	 */
 	void checkUnlessRepeated(String name, Recurrence recurrence, boolean zoneChosen) {
-		if (isTiedToUtc(recurrence, zoneChosen) && this.zones.isFirst((recurrence.cron() != null) ? "cron" : "every")) {
+		if (isTiedToUtc(recurrence, zoneChosen) && this.zoneNotices.isFirst((recurrence.cron() != null) ? "cron" : "every")) {
 			checkZone(name, recurrence, zoneChosen);
 		}
-		if (DayFields.ifBothAreSet(recurrence) != null && this.repeats.count(String.valueOf(recurrence.cron())) == 0) {
+		if (DayFields.ifBothAreSet(recurrence) != null && this.checkedCronExpressions.count(String.valueOf(recurrence.cron())) == 0) {
 			checkDays(SetupWarnings.logOnly(PrintableText.of(name)), recurrence);
 		}
 	}

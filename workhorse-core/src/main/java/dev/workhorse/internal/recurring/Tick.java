@@ -81,7 +81,7 @@ record Tick(@Nullable Instant planned, Duration late, @Nullable Instant next, @N
 			return nothingDue(due, ended);
 		}
 		Duration late = Duration.between(due, now);
-		boolean coversOutage = late.compareTo(DueJob.LATE) > 0 && PlannedTimes.includes(recurrence, now);
+		boolean coversOutage = late.compareTo(DueJob.LATE_THRESHOLD) > 0 && PlannedTimes.includes(recurrence, now);
 		return new Tick((coversOutage) ? now : due, late, nextCheck(now, now, delay), now);
 	}
 

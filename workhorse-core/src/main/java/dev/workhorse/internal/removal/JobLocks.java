@@ -28,7 +28,7 @@ public final class JobLocks {
 
 	private final Session session;
 
-	private final boolean deletes;
+	private final boolean locksForDelete;
 
 	/**
 	 * Create locks that last until the session's transaction ends.
@@ -36,7 +36,7 @@ public final class JobLocks {
 	 */
 	public JobLocks(Session session, boolean deletes) {
 		this.session = session;
-		this.deletes = deletes;
+		this.locksForDelete = deletes;
 	}
 
 	/**
@@ -93,7 +93,7 @@ public final class JobLocks {
 
 	private Optional<Busy> tryLock(List<UUID> jobIds) {
 		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(jobIds)).addValue("deletes",
-				this.deletes);
+				this.locksForDelete);
 		return this.session.jdbc().query(TRY_LOCK_JOBS, values, Busy::read).stream().findFirst();
 	}
 

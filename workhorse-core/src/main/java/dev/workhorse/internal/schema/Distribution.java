@@ -25,7 +25,7 @@ public final class Distribution {
 	}
 
 	public static boolean isDistributed(JdbcTemplate jdbc, String schema) {
-		return exists(jdbc, "pg_dist_schema") && JobSchema.isTrue(jdbc,
+		return catalogTableExists(jdbc, "pg_dist_schema") && JobSchema.isTrue(jdbc,
 				"select exists (select from pg_dist_schema where schemaid = to_regnamespace(?))", schema);
 	}
 
@@ -40,8 +40,8 @@ public final class Distribution {
 	 * Refuse a schema that Citus distributes while the Citus module is missing, or whose
 	 * tables Citus manages individually.
 	 */
-	static void check(JdbcTemplate jdbc, String schema) {
-		if (!exists(jdbc, "pg_dist_partition")) {
+	static void requireSupportedCitusSetup(JdbcTemplate jdbc, String schema) {
+		if (!catalogTableExists(jdbc, "pg_dist_partition")) {
 			return;
 		}
 		if (isDistributed(jdbc, schema)) {
@@ -67,11 +67,11 @@ public final class Distribution {
 	 */
 	static void refuseOutdated(JdbcTemplate jdbc, String schema, int found) {
 		if (isDistributed(jdbc, schema)) {
-			throw outdated(schema, found);
+			throw outdatedSchemaError(schema, found);
 		}
 	}
 
-	private static SchemaException outdated(String schema, int found) {
+	private static SchemaException outdatedSchemaError(String schema, int found) {
 		// Version 0 cannot be upgraded in place, because Citus rejects the statements
 		// that rewrite its rows.
 		String remedy = (found == 0) ? "restore a dump of it into a local schema, upgrade that, then distribute it"
@@ -92,14 +92,14 @@ public final class Distribution {
 				.formatted(schema), null);
 		}
 		if (found == 0) {
-			throw outdated(schema, found);
+			throw outdatedSchemaError(schema, found);
 		}
 		if (found < version) {
 			jdbc.execute(SchemaScripts.upgradeInOneTransaction(schema, found, version));
 		}
 	}
 
-	private static boolean exists(JdbcTemplate jdbc, String catalog) {
+	private static boolean catalogTableExists(JdbcTemplate jdbc, String catalog) {
 		return JobSchema.isTrue(jdbc, "select to_regclass(?) is not null", catalog);
 	}
 

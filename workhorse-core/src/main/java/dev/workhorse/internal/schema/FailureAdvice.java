@@ -32,10 +32,10 @@ final class FailureAdvice {
 		return switch (state) {
 			case "42501" -> ifDenied;
 			case "25006" -> "connect to the primary server, with a user whose transactions are not read-only";
-			case "25P03" -> turnOff("idle_in_transaction_session_timeout");
-			case "25P04" -> turnOff("transaction_timeout");
-			case "55P03" -> turnOff("lock_timeout");
-			case "57014" -> "unless somebody cancelled the statement, " + turnOff("statement_timeout");
+			case "25P03" -> adviceToDisable("idle_in_transaction_session_timeout");
+			case "25P04" -> adviceToDisable("transaction_timeout");
+			case "55P03" -> adviceToDisable("lock_timeout");
+			case "57014" -> "unless somebody cancelled the statement, " + adviceToDisable("statement_timeout");
 			case "" -> "correct that, then start again";
 			default ->
 				(state.matches("08...|57P..")) ? "check that PostgreSQL is running and reachable, then start again"
@@ -43,7 +43,7 @@ final class FailureAdvice {
 		};
 	}
 
-	private static String turnOff(String timeout) {
+	private static String adviceToDisable(String timeout) {
 		return "set %s to 0 for the database user, then start again".formatted(timeout);
 	}
 

@@ -33,7 +33,7 @@ final class SchemaUpgrade {
 
 	static final String LOCK_TIMEOUT = "500ms";
 
-	private static final Duration PAUSE = Duration.ofSeconds(3);
+	private static final Duration RETRY_PAUSE = Duration.ofSeconds(3);
 
 	/**
 	 * The max tries for one file, which take about ten minutes with their pauses.
@@ -50,7 +50,7 @@ final class SchemaUpgrade {
 	 * index in between fails with this message. The error is recognized by its text,
 	 * because it has no SQL state of its own and is never translated.
 	 */
-	private static final String CATALOG_RACE = "tuple concurrently updated";
+	private static final String CONCURRENT_CATALOG_UPDATE_MESSAGE = "tuple concurrently updated";
 
 	private final DataSource dataSource;
 
@@ -81,13 +81,13 @@ final class SchemaUpgrade {
 	private void apply(String file) throws SQLException, ChangelogException {
 		Tables tables = (this.shared) ? new Tables(this.schema, "workhorse_changelog", "workhorse_changelog_lock")
 				: Tables.in(this.schema);
-		ChangelogRun run = SchemaMigrator.changelog(file, tables, this::boundLockWaits);
-		for (int tries = 1; !isDone(run, tries); tries++) {
-			pause(PAUSE);
+		ChangelogRun run = SchemaMigrator.changelog(file, tables, this::limitLockWaits);
+		for (int tries = 1; !tryToApply(run, tries); tries++) {
+			pause(RETRY_PAUSE);
 		}
 	}
 
-	private boolean isDone(ChangelogRun run, int tries) throws SQLException, ChangelogException {
+	private boolean tryToApply(ChangelogRun run, int tries) throws SQLException, ChangelogException {
 		awaitCommitOfKilledNode(run.tables());
 		SchemaMigrator.releaseAbandonedLock(new JdbcTemplate(this.dataSource), run.tables());
 		try {
@@ -97,7 +97,7 @@ final class SchemaUpgrade {
 		catch (ChangelogException ex) {
 			Throwable cause = NestedExceptionUtils.getMostSpecificCause(ex);
 			if (!RETRYABLE_SQL_STATES.contains(FailureAdvice.sqlState(ex))
-					&& !String.valueOf(cause.getMessage()).contains(CATALOG_RACE)) {
+					&& !String.valueOf(cause.getMessage()).contains(CONCURRENT_CATALOG_UPDATE_MESSAGE)) {
 				throw ex;
 			}
 			if (tries == MAX_TRIES) {
@@ -117,7 +117,7 @@ final class SchemaUpgrade {
 	 */
 	private void awaitCommitOfKilledNode(Tables tables) throws SQLException, ChangelogException {
 		SchemaTransaction.run(this.dataSource, (connection, jdbc) -> {
-			SchemaMigrator.turnOff(jdbc, "lock_timeout", "statement_timeout", "transaction_timeout");
+			SchemaMigrator.disableTimeouts(jdbc, "lock_timeout", "statement_timeout", "transaction_timeout");
 			for (String name : List.of(tables.log(), tables.lock())) {
 				String table = SchemaName.inSql(tables.schema()) + "." + name;
 				if (JobSchema.isTrue(jdbc, "select to_regclass(?) is not null", table)) {
@@ -137,7 +137,7 @@ final class SchemaUpgrade {
 	 * requests, and is needed because autovacuum yields only to a session that waits for
 	 * more than a second.
 	 */
-	private void boundLockWaits(Connection connection, boolean inTransaction) {
+	private void limitLockWaits(Connection connection, boolean inTransaction) {
 		JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
 		List<String> tables = jdbc.queryForList(
 				"select quote_ident(schemaname) || '.' || tablename from pg_tables where schemaname = ? "
@@ -145,7 +145,7 @@ final class SchemaUpgrade {
 				String.class, this.schema, this.shared, SharedSchema.reservedNames().toArray(String[]::new));
 		String lock = "lock table " + String.join(", ", tables) + " in share update exclusive mode";
 		if (inTransaction) {
-			SchemaMigrator.turnOff(jdbc, "lock_timeout", "statement_timeout", "transaction_timeout");
+			SchemaMigrator.disableTimeouts(jdbc, "lock_timeout", "statement_timeout", "transaction_timeout");
 			jdbc.execute(lock);
 			jdbc.execute("set local lock_timeout = '" + LOCK_TIMEOUT + "'");
 		}

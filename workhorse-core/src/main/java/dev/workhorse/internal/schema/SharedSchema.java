@@ -14,7 +14,7 @@ import org.springframework.util.function.SingletonSupplier;
  */
 public final class SharedSchema {
 
-	private static final Pattern CREATED = Pattern.compile(
+	private static final Pattern CREATED_OBJECT_NAME = Pattern.compile(
 			"create (?:or replace |unique |unlogged )?(?:table|view|function|domain|sequence|index) (?:if not exists )?(?:workhorse\\.)?(\\w+)");
 
 	/**
@@ -24,10 +24,10 @@ public final class SharedSchema {
 	private static final Supplier<List<String>> RESERVED_NAMES = SingletonSupplier
 		.of(() -> Stream
 			.concat(Stream.of("queue_rate"),
-					CREATED.matcher(SchemaScripts.create("workhorse")).results().map((match) -> match.group(1)))
+					CREATED_OBJECT_NAME.matcher(SchemaScripts.create("workhorse")).results().map((match) -> match.group(1)))
 			.toList());
 
-	private static final String FIND_TAKEN = """
+	private static final String FIND_CONFLICTING_NAMES = """
 			select name
 			from (
 			select relname, relnamespace from pg_class
@@ -52,8 +52,8 @@ public final class SharedSchema {
 	 * Refuse a schema that has no job store yet, but already has an object with one of
 	 * Workhorse's names.
 	 */
-	static void checkNames(JdbcTemplate jdbc, String schema) {
-		List<String> taken = jdbc.queryForList(FIND_TAKEN, String.class, schema,
+	static void requireNoNameConflicts(JdbcTemplate jdbc, String schema) {
+		List<String> taken = jdbc.queryForList(FIND_CONFLICTING_NAMES, String.class, schema,
 				reservedNames().toArray(String[]::new));
 		if (!taken.isEmpty() && !taken.containsAll(List.of("job_run", "schema_version"))) {
 			throw new SchemaException(

@@ -33,7 +33,7 @@ final class ErrorMatcher {
 	private static final int MAX_ERRORS = 25;
 
 	/** The parts of a stack trace that are not messages: classes and frames. */
-	private static final Pattern CODE = Pattern.compile("^\\S+|\n\tat .*|\nCaused by: \\S+");
+	private static final Pattern CLASS_NAMES_AND_FRAMES = Pattern.compile("^\\S+|\n\tat .*|\nCaused by: \\S+");
 
 	private final CallerTransaction transaction;
 
@@ -73,7 +73,7 @@ final class ErrorMatcher {
 			}
 		}
 		for (String stack : SqlValues.texts(row, "stacks")) {
-			if (this.text.isIn(CODE.matcher(stack).replaceAll(" ")) && this.searchable.test("error.stack", stack)) {
+			if (this.text.isIn(CLASS_NAMES_AND_FRAMES.matcher(stack).replaceAll(" ")) && this.searchable.test("error.stack", stack)) {
 				return "error.stack";
 			}
 		}

@@ -45,7 +45,7 @@ final class RunFolder {
 		// Process the matches in two parts, because the first part usually fills the
 		// page, and the rest then needs no query.
 		int few = Math.min(ids.size(), max + MAX_FOLDS);
-		boolean tookAll = take(ids.subList(0, few), rows) && take(ids.subList(few, ids.size()), rows);
+		boolean tookAll = addToRows(ids.subList(0, few), rows) && addToRows(ids.subList(few, ids.size()), rows);
 		return new FoundStep(describe(rows, search, scan), (tookAll) ? scan.lastId() : rows.last, scan.scanned());
 	}
 
@@ -65,7 +65,7 @@ final class RunFolder {
 		return FoundHit.describe(this.transaction, shown, scan.matches(), runsByNewest);
 	}
 
-	private boolean take(List<UUID> ids, Rows rows) {
+	private boolean addToRows(List<UUID> ids, Rows rows) {
 		if (ids.isEmpty()) {
 			return true;
 		}

@@ -40,19 +40,19 @@ final class StateCounter {
 	 * and {@code running}, because a postponed job that is due again is retrying, but is
 	 * not in the pool {@code may-retry}.
 	 */
-	private static final Map<String, Set<String>> POOLS = Map.of("ready", Set.of("ready", "retrying"), "running",
+	private static final Map<String, Set<String>> LABELS_BY_POOL = Map.of("ready", Set.of("ready", "retrying"), "running",
 			Set.of("running", "ahead", "retrying"), "later", Set.of("scheduled", "waiting"), "behind",
 			Set.of("waiting"), "may-retry", Set.of("retrying"), "succeeded", Set.of("succeeded"), "failed",
 			Set.of("failed"), "superseded", Set.of("failed"), "cancelled", Set.of("cancelled"));
 
-	private static final int MAX_POOL = 10_000;
+	private static final int MAX_JOBS_PER_POOL = 10_000;
 
 	/**
-	 * If more than {@link #MAX_POOL} jobs were read from the index of one state, their
+	 * If more than {@link #MAX_JOBS_PER_POOL} jobs were read from the index of one state, their
 	 * count cannot be exact anyway. Only this many of them are then checked against the
 	 * search.
 	 */
-	private static final int SAMPLE = 1_000;
+	private static final int SAMPLE_SIZE = 1_000;
 
 	private final CallerTransaction transaction;
 
@@ -65,8 +65,8 @@ final class StateCounter {
 
 	JobCatalog.Counts count(JobSearch search) {
 		if (ScanCriteria.selectsAll(search)) {
-			List<Group> pooled = read(search, List.of(), MAX_POOL + 1, false);
-			return counts(pooled, cutShort(pooled));
+			List<Group> pooled = read(search, List.of(), MAX_JOBS_PER_POOL + 1, false);
+			return counts(pooled, truncatedPools(pooled));
 		}
 		JobScanner.Scan newest = this.scanner.step(search, null);
 		Set<UUID> matches = new HashSet<>(newest.ids());
@@ -74,7 +74,7 @@ final class StateCounter {
 		if (newest.lastId() != null && search.workflowJobId() != null) {
 			// Report all counts as lower bounds. Checking more jobs from the index of
 			// each state would mean walking through the whole workflow again.
-			incomplete.addAll(POOLS.keySet());
+			incomplete.addAll(LABELS_BY_POOL.keySet());
 		}
 		else if (newest.lastId() != null) {
 			matches.addAll(matchesInPools(search, incomplete));
@@ -88,9 +88,9 @@ final class StateCounter {
 	 * @param incomplete receives the names of the pools that may have further matches
 	 */
 	private Collection<UUID> matchesInPools(JobSearch search, Set<String> incomplete) {
-		List<Group> groups = new ArrayList<>(read(search, List.of(), MAX_POOL + 1, true));
-		incomplete.addAll(cutShort(groups));
-		groups.replaceAll((group) -> (incomplete.contains(group.pool())) ? group.first(SAMPLE) : group);
+		List<Group> groups = new ArrayList<>(read(search, List.of(), MAX_JOBS_PER_POOL + 1, true));
+		incomplete.addAll(truncatedPools(groups));
+		groups.replaceAll((group) -> (incomplete.contains(group.pool())) ? group.first(SAMPLE_SIZE) : group);
 		groups.sort(Comparator.comparingLong(Group::jobs));
 		Set<UUID> candidates = new LinkedHashSet<>();
 		groups.forEach((group) -> candidates.addAll(group.ids()));
@@ -120,12 +120,12 @@ final class StateCounter {
 		return this.transaction.queryMany(GROUP_BY_STATE, values, Group::read);
 	}
 
-	private static Set<String> cutShort(List<Group> groups) {
+	private static Set<String> truncatedPools(List<Group> groups) {
 		Map<String, Long> sizes = new HashMap<>();
 		groups.forEach((group) -> sizes.merge(group.pool(), group.jobs(), Long::sum));
-		return POOLS.keySet()
+		return LABELS_BY_POOL.keySet()
 			.stream()
-			.filter((pool) -> sizes.getOrDefault(pool, 0L) > MAX_POOL)
+			.filter((pool) -> sizes.getOrDefault(pool, 0L) > MAX_JOBS_PER_POOL)
 			.collect(Collectors.toSet());
 	}
 
@@ -133,7 +133,7 @@ final class StateCounter {
 		Map<String, Long> jobs = new HashMap<>();
 		groups.forEach((group) -> jobs.merge(group.label(), group.jobs(), Long::sum));
 		Set<String> capped = new HashSet<>();
-		POOLS.forEach((pool, labels) -> capped.addAll((incompletePools.contains(pool)) ? labels : Set.of()));
+		LABELS_BY_POOL.forEach((pool, labels) -> capped.addAll((incompletePools.contains(pool)) ? labels : Set.of()));
 		return new StateCounts(jobs, capped);
 	}
 

@@ -34,10 +34,10 @@ final class TextMatcher {
 	private static final SqlStatement READ_SEARCHED_JOBS = SqlStatement.load(TextMatcher.class,
 			"read-searched-jobs.sql");
 
-	private static final int MAX_LEVELS = 32;
+	private static final int MAX_ANCESTOR_LEVELS = 32;
 
 	/** The number of jobs whose ancestors are in memory at once. */
-	private static final int SLICE = 1_000;
+	private static final int JOBS_PER_SLICE = 1_000;
 
 	private final CallerTransaction transaction;
 
@@ -46,9 +46,9 @@ final class TextMatcher {
 	private final boolean withPayloads;
 
 	/** The jobs that were read, with the field in which each matches. */
-	private final Map<UUID, Optional<String>> read = new HashMap<>();
+	private final Map<UUID, Optional<String>> matchByReadJob = new HashMap<>();
 
-	private long bytes;
+	private long bytesRead;
 
 	TextMatcher(CallerTransaction transaction, JobMatcher matcher, boolean withPayloads) {
 		this.transaction = transaction;
@@ -63,8 +63,8 @@ final class TextMatcher {
 	Matches match(List<UUID> ids) {
 		Map<UUID, String> matches = new LinkedHashMap<>();
 		int examined = 0;
-		while (examined < ids.size() && this.bytes < HeapShare.STATEMENT) {
-			List<UUID> slice = ids.subList(examined, Math.min(examined + SLICE, ids.size()));
+		while (examined < ids.size() && this.bytesRead < HeapShare.STATEMENT) {
+			List<UUID> slice = ids.subList(examined, Math.min(examined + JOBS_PER_SLICE, ids.size()));
 			Map<UUID, Link> links = links(slice);
 			Set<UUID> wanted = new LinkedHashSet<>();
 			slice.forEach((id) -> wanted.addAll(lineage(id, links)));
@@ -88,7 +88,7 @@ final class TextMatcher {
 	 */
 	Map<UUID, String> ownMatches(List<UUID> ids) {
 		Set<UUID> wanted = new LinkedHashSet<>(ids);
-		while (!this.read.keySet().containsAll(wanted)) {
+		while (!this.matchByReadJob.keySet().containsAll(wanted)) {
 			read(wanted);
 		}
 		Map<UUID, String> matches = new LinkedHashMap<>();
@@ -98,7 +98,7 @@ final class TextMatcher {
 
 	private Map<UUID, Link> links(List<UUID> ids) {
 		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(ids)).addValue("max_levels",
-				MAX_LEVELS);
+				MAX_ANCESTOR_LEVELS);
 		Map<UUID, Link> links = new HashMap<>();
 		this.transaction.query(FIND_ANCESTORS, values, Link::read).forEach((link) -> links.put(link.id(), link));
 		return links;
@@ -108,24 +108,24 @@ final class TextMatcher {
 	private static List<UUID> lineage(UUID id, Map<UUID, Link> links) {
 		List<UUID> lineage = new ArrayList<>(List.of(id));
 		for (Link link = links.get(id); link != null
-				&& lineage.size() <= MAX_LEVELS; link = links.get(link.ancestorId())) {
+				&& lineage.size() <= MAX_ANCESTOR_LEVELS; link = links.get(link.ancestorId())) {
 			lineage.add(link.ancestorId());
 		}
 		return lineage;
 	}
 
 	private boolean isRead(UUID id, Map<UUID, Link> links) {
-		return this.read.keySet().containsAll(lineage(id, links));
+		return this.matchByReadJob.keySet().containsAll(lineage(id, links));
 	}
 
 	// Reads as many of the unread jobs as one statement may return.
 	private void read(Set<UUID> wanted) {
-		List<UUID> ids = wanted.stream().filter((id) -> !this.read.containsKey(id)).toList();
-		this.bytes += this.transaction.execute((session) -> readJobs(session.jdbc(), ids, this.withPayloads, (rows) -> {
+		List<UUID> ids = wanted.stream().filter((id) -> !this.matchByReadJob.containsKey(id)).toList();
+		this.bytesRead += this.transaction.execute((session) -> readJobs(session.jdbc(), ids, this.withPayloads, (rows) -> {
 			long total = 0;
 			while (rows.next()) {
 				UUID id = ids.get(rows.getInt("row_no") - 1);
-				this.read.put(id, Optional.ofNullable(this.matcher.match(id, rows)));
+				this.matchByReadJob.put(id, Optional.ofNullable(this.matcher.match(id, rows)));
 				total = Math.max(total, rows.getLong("total_bytes"));
 			}
 			return total;
@@ -153,7 +153,7 @@ final class TextMatcher {
 	}
 
 	private Optional<String> ownMatch(UUID id) {
-		return this.read.getOrDefault(id, Optional.empty());
+		return this.matchByReadJob.getOrDefault(id, Optional.empty());
 	}
 
 	/**

@@ -63,11 +63,11 @@ enum WordBounds {
 			}
 			int after = end;
 			while (after < text.length()
-					&& (isQuote(text.charAt(after)) || FINAL_MARKS.indexOf(text.charAt(after)) >= 0)) {
+					&& (isQuote(text.charAt(after)) || TRAILING_PUNCTUATION.indexOf(text.charAt(after)) >= 0)) {
 				after++;
 			}
-			return (separates(text, before) || changesScript(text, before, start))
-					&& (separates(text, after) || changesScript(text, after, end - 1));
+			return (isSeparatorAt(text, before) || changesScript(text, before, start))
+					&& (isSeparatorAt(text, after) || changesScript(text, after, end - 1));
 		}
 
 		// Skip JSON member names that look like field names. Erasing the data of a person
@@ -81,7 +81,7 @@ enum WordBounds {
 
 	private static final String SEPARATORS = " \",;<>|，、；。：！？";
 
-	private static final String FINAL_MARKS = ".!?:…";
+	private static final String TRAILING_PUNCTUATION = ".!?:…";
 
 	private static final Pattern FIELD_NAME = Pattern.compile("[\\p{L}\\p{M}_$-]+");
 
@@ -89,7 +89,7 @@ enum WordBounds {
 	 * The scripts in which a word need not be followed by a space. Korean (Hangul) uses
 	 * spaces, but is included because it attaches particles directly to a name.
 	 */
-	private static final Set<UnicodeScript> UNSPACED = EnumSet.of(UnicodeScript.HAN, UnicodeScript.HIRAGANA,
+	private static final Set<UnicodeScript> SCRIPTS_WITHOUT_SPACES = EnumSet.of(UnicodeScript.HAN, UnicodeScript.HIRAGANA,
 			UnicodeScript.KATAKANA, UnicodeScript.HANGUL, UnicodeScript.THAI, UnicodeScript.LAO, UnicodeScript.KHMER,
 			UnicodeScript.MYANMAR, UnicodeScript.TIBETAN);
 
@@ -102,18 +102,18 @@ enum WordBounds {
 	abstract boolean searchesName(String name);
 
 	private static boolean mayEndWord(String text, int index) {
-		return !splitsWord(text, index) || isUnspaced(text.codePointBefore(index))
-				|| isUnspaced(text.codePointAt(index));
+		return !splitsWord(text, index) || isInScriptWithoutSpaces(text.codePointBefore(index))
+				|| isInScriptWithoutSpaces(text.codePointAt(index));
 	}
 
 	// A change from a script without spaces to ASCII is a word boundary. In Chinese text,
 	// for example, an email address or a number has no spaces around it.
 	private static boolean changesScript(String text, int outside, int inside) {
-		return isUnspaced(text.charAt(outside)) && text.charAt(inside) <= '~';
+		return isInScriptWithoutSpaces(text.charAt(outside)) && text.charAt(inside) <= '~';
 	}
 
-	private static boolean isUnspaced(int character) {
-		return UNSPACED.contains(UnicodeScript.of(character));
+	private static boolean isInScriptWithoutSpaces(int character) {
+		return SCRIPTS_WITHOUT_SPACES.contains(UnicodeScript.of(character));
 	}
 
 	private static boolean splitsWord(String text, int index) {
@@ -129,7 +129,7 @@ enum WordBounds {
 				|| type == Character.FINAL_QUOTE_PUNCTUATION;
 	}
 
-	private static boolean separates(String text, int index) {
+	private static boolean isSeparatorAt(String text, int index) {
 		if (index < 0 || index >= text.length()) {
 			return true;
 		}

@@ -28,7 +28,7 @@ public final class DriverState {
 		if (connection.isWrapperFor(BaseConnection.class)) {
 			return connection.unwrap(BaseConnection.class).getTransactionState() == state;
 		}
-		return askOtherCopy(connection, "getTransactionState") instanceof Enum<?> other
+		return callGetterByReflection(connection, "getTransactionState") instanceof Enum<?> other
 				&& other.name().equals(state.name());
 	}
 
@@ -36,11 +36,11 @@ public final class DriverState {
 		if (connection.isWrapperFor(PGConnection.class)) {
 			return connection.unwrap(PGConnection.class).getParameterStatus("server_encoding");
 		}
-		return (askOtherCopy(connection, "getParameterStatuses") instanceof Map<?, ?> parameters)
+		return (callGetterByReflection(connection, "getParameterStatuses") instanceof Map<?, ?> parameters)
 				? (String) parameters.get("server_encoding") : null;
 	}
 
-	private static @Nullable Object askOtherCopy(Connection connection, String getter) {
+	private static @Nullable Object callGetterByReflection(Connection connection, String getter) {
 		try {
 			// Find the driver's class loader through the metadata, because Spring's
 			// proxies wrap the connection but not its metadata.

@@ -13,7 +13,7 @@ public final class TimeOrderedIds {
 
 	private static final int COUNTER_BITS = 12;
 
-	private static final long COUNTER = (1L << COUNTER_BITS) - 1;
+	private static final long COUNTER_MASK = (1L << COUNTER_BITS) - 1;
 
 	private static final long VERSION = 0x7000L;
 
@@ -33,7 +33,7 @@ public final class TimeOrderedIds {
 		// If the counter overflows or the clock is set back, the timestamp runs ahead of
 		// the clock, so that ids keep increasing.
 		long next = last.updateAndGet((before) -> Math.max(before + 1, now));
-		long most = ((next >>> COUNTER_BITS) << 16) | VERSION | (next & COUNTER);
+		long most = ((next >>> COUNTER_BITS) << 16) | VERSION | (next & COUNTER_MASK);
 		long least = VARIANT | (this.random.nextLong() >>> 2);
 		return new UUID(most, least);
 	}

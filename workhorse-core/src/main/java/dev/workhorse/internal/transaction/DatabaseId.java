@@ -16,13 +16,13 @@ import java.sql.Statement;
  */
 public record DatabaseId(String name, long serverStart, boolean standby) {
 
-	private static final String READ = """
+	private static final String IDENTITY_QUERY = """
 			select current_database(), cast(extract(epoch from pg_postmaster_start_time()) * 1e6 as bigint),
 			pg_is_in_recovery()
 			""";
 
 	static DatabaseId of(Connection connection) throws SQLException {
-		try (Statement statement = connection.createStatement(); ResultSet row = statement.executeQuery(READ)) {
+		try (Statement statement = connection.createStatement(); ResultSet row = statement.executeQuery(IDENTITY_QUERY)) {
 			row.next();
 			return new DatabaseId(row.getString(1), row.getLong(2), row.getBoolean(3));
 		}

@@ -21,7 +21,7 @@ final class UnreportedTransaction extends Transaction {
 
 	private final Runnable outcomeUnknown;
 
-	private final boolean alone;
+	private final boolean onlyTransactionOfThread;
 
 	private final boolean readOnly;
 
@@ -30,10 +30,10 @@ final class UnreportedTransaction extends Transaction {
 	private UnreportedTransaction(BoundConnection connection, Runnable outcomeUnknown) {
 		super(connection);
 		this.outcomeUnknown = outcomeUnknown;
-		this.alone = isOnlyTransaction(connection);
-		this.readOnly = (this.alone) ? TransactionSynchronizationManager.isCurrentTransactionReadOnly()
+		this.onlyTransactionOfThread = isOnlyTransaction(connection);
+		this.readOnly = (this.onlyTransactionOfThread) ? TransactionSynchronizationManager.isCurrentTransactionReadOnly()
 				: connection.use(Connection::isReadOnly);
-		this.defaultIsolation = this.alone
+		this.defaultIsolation = this.onlyTransactionOfThread
 				&& TransactionSynchronizationManager.getCurrentTransactionIsolationLevel() == null;
 	}
 
@@ -44,7 +44,7 @@ final class UnreportedTransaction extends Transaction {
 	 * was used during a transaction on another resource
 	 */
 	static @Nullable Transaction find(DataSource dataSource, BoundConnection connection, Runnable outcomeUnknown) {
-		if (isMerelyUsed(dataSource, connection.holder())) {
+		if (isBoundWithoutTransaction(dataSource, connection.holder())) {
 			return null;
 		}
 		UnreportedTransaction transaction = new UnreportedTransaction(connection, outcomeUnknown);
@@ -61,7 +61,7 @@ final class UnreportedTransaction extends Transaction {
 		return transaction;
 	}
 
-	private static boolean isMerelyUsed(Object key, Object resource) {
+	private static boolean isBoundWithoutTransaction(Object key, Object resource) {
 		// A connection that Spring has bound only because it was used during a
 		// transaction on another resource is marked as synchronized, but has no active
 		// JDBC transaction. The connection of a JPA transaction is marked as neither.
@@ -74,7 +74,7 @@ final class UnreportedTransaction extends Transaction {
 		// identifies that phase.
 		boolean afterCompletion = TransactionSynchronizationManager.isActualTransactionActive()
 				&& !TransactionSynchronizationManager.isSynchronizationActive();
-		return (afterCompletion) ? this.alone || !this.connection.hasWrites()
+		return (afterCompletion) ? this.onlyTransactionOfThread || !this.connection.hasWrites()
 				: this.connection.use(Connection::getAutoCommit);
 	}
 
@@ -82,7 +82,7 @@ final class UnreportedTransaction extends Transaction {
 		long resources = TransactionSynchronizationManager.getResourceMap()
 			.entrySet()
 			.stream()
-			.filter((bound) -> !isMerelyUsed(bound.getKey(), bound.getValue()))
+			.filter((bound) -> !isBoundWithoutTransaction(bound.getKey(), bound.getValue()))
 			.count();
 		// A JPA transaction binds two resources: its connection and its EntityManager.
 		return TransactionSynchronizationManager.isActualTransactionActive()
@@ -102,12 +102,12 @@ final class UnreportedTransaction extends Transaction {
 	@Override
 	boolean isConnectionFree() {
 		return this.connection.is(TransactionState.IDLE)
-				|| (this.alone && this.connection.is(TransactionState.OPEN) && !this.connection.hasWrites());
+				|| (this.onlyTransactionOfThread && this.connection.is(TransactionState.OPEN) && !this.connection.hasWrites());
 	}
 
 	@Override
 	public void afterCommit() {
-		if (this.alone || this.connection.is(TransactionState.IDLE)) {
+		if (this.onlyTransactionOfThread || this.connection.is(TransactionState.IDLE)) {
 			end(true);
 		}
 	}
@@ -115,7 +115,7 @@ final class UnreportedTransaction extends Transaction {
 	@Override
 	public void afterCompletion(int status) {
 		try {
-			if (isOpen() && status == STATUS_COMMITTED && this.alone) {
+			if (isOpen() && status == STATUS_COMMITTED && this.onlyTransactionOfThread) {
 				// Workhorse first saw this transaction in an afterCommit callback, when
 				// it had already committed. So nothing else will commit what Workhorse
 				// has written since.

@@ -26,7 +26,7 @@ public final class Idleness {
 
 	private final List<Runnable> wakeActions = new CopyOnWriteArrayList<>();
 
-	private volatile long activeAt = NodeClock.nanos();
+	private volatile long lastActiveAt = NodeClock.nanos();
 
 	private volatile long nextAnnouncement = NodeClock.nanos();
 
@@ -70,11 +70,11 @@ public final class Idleness {
 	}
 
 	public Duration duration() {
-		return Duration.ofNanos(NodeClock.nanos() - this.activeAt);
+		return Duration.ofNanos(NodeClock.nanos() - this.lastActiveAt);
 	}
 
 	public void noteActivity() {
-		this.activeAt = NodeClock.nanos();
+		this.lastActiveAt = NodeClock.nanos();
 		if (this.slowedDown.compareAndSet(true, false)) {
 			this.wakeActions.forEach(Runnable::run);
 		}

@@ -27,7 +27,7 @@ import org.springframework.jdbc.support.JdbcUtils;
  */
 final class SharedSessions {
 
-	private static final int SAMPLES = 20;
+	private static final int PID_COMPARISONS = 20;
 
 	private static final Duration MAX_CONNECTION_WAIT = Duration.ofSeconds(2);
 
@@ -40,7 +40,7 @@ final class SharedSessions {
 	 * pooler and no second connection is free, the result is {@code true}, to be safe.
 	 */
 	static boolean mayShareSession(Connection connection, DataSource pool) throws SQLException {
-		int session = session(connection);
+		int session = backendPid(connection);
 		// Without a pooler, the process id that the driver got on connecting is that of
 		// the server session. A pooler reports an id of its own instead.
 		if (session == connection.unwrap(PGConnection.class).getBackendPID()) {
@@ -52,8 +52,8 @@ final class SharedSessions {
 				(task) -> SharedThreads.newThread("pooler-check", task).start());
 		try {
 			Connection other = second.get(MAX_CONNECTION_WAIT.toMillis(), TimeUnit.MILLISECONDS);
-			for (int i = 0; i < SAMPLES; i++) {
-				if (session(other) == session || session(connection) != session) {
+			for (int i = 0; i < PID_COMPARISONS; i++) {
+				if (backendPid(other) == session || backendPid(connection) != session) {
 					return true;
 				}
 			}
@@ -83,7 +83,7 @@ final class SharedSessions {
 		}
 	}
 
-	private static int session(Connection connection) throws SQLException {
+	private static int backendPid(Connection connection) throws SQLException {
 		try (Statement statement = connection.createStatement();
 				ResultSet row = statement.executeQuery("select pg_backend_pid()")) {
 			row.next();

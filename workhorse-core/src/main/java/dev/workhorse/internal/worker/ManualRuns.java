@@ -59,17 +59,17 @@ public final class ManualRuns {
 	private Optional<Attempt> pollAndRun(@Nullable UUID jobId) {
 		// First store whatever an earlier call could not store because the database was
 		// down: a job's result, and the outcome of its side-effect step.
-		finish(this.loops.recorder());
+		runUntilIdle(this.loops.recorder());
 		// Dispatch events before making due jobs ready, because a job may be waiting for
 		// one of those events.
-		finish(this.loops.events());
-		finish(this.loops.promoter());
+		runUntilIdle(this.loops.events());
+		runUntilIdle(this.loops.promoter());
 		this.loops.recurring().runAsked();
 		return claim(jobId).map((claimed) -> {
 			this.loops.leases().begin(claimed);
 			Attempt attempt = runHandler(claimed, jobId != null);
 			this.pauses.storeOpening(attempt.queue());
-			finish(this.loops.recorder());
+			runUntilIdle(this.loops.recorder());
 			// Run the job again if its transaction had to roll back so that a side-effect
 			// step can be stored, or if a simulated crash kept its result from being
 			// committed.
@@ -100,7 +100,7 @@ public final class ManualRuns {
 				named || attempt.isProbe(), this.runner);
 	}
 
-	private static void finish(Loop loop) {
+	private static void runUntilIdle(Loop loop) {
 		boolean moreToDo = true;
 		while (moreToDo) {
 			moreToDo = loop.runOnce().isZero();

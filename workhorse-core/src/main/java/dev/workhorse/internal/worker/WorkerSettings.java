@@ -29,20 +29,20 @@ public record WorkerSettings(String name, Map<String, QueueSettings> queues, Dur
 	 * The heap's size is divided by this number to get the memory for the payloads of
 	 * claimed jobs.
 	 */
-	private static final int HEAP_PER_CLAIMED = 16;
+	private static final int CLAIMED_PAYLOAD_HEAP_DIVISOR = 16;
 
 	/** A payload of up to this many bytes always comes with its claim. */
-	private static final int SHORT_PAYLOAD = 2_048;
+	private static final int SHORT_PAYLOAD_BYTES = 2_048;
 
 	public WorkerSettings {
 		queues = Map.copyOf(queues);
 		queues.keySet().forEach((queue) -> Bounds.name("queue", queue));
-		between("lease", lease, Duration.ofMillis(100), Duration.ofHours(1));
-		between("pollInterval", pollInterval, Duration.ofMillis(1), Duration.ofMinutes(1));
+		requireBetween("lease", lease, Duration.ofMillis(100), Duration.ofHours(1));
+		requireBetween("pollInterval", pollInterval, Duration.ofMillis(1), Duration.ofMinutes(1));
 		Bounds.window("maxPostponement", maxPostponement);
 	}
 
-	private static void between(String field, Duration value, Duration min, Duration max) {
+	private static void requireBetween(String field, Duration value, Duration min, Duration max) {
 		if (value.compareTo(min) < 0 || value.compareTo(max) > 0) {
 			throw new InvalidRequestException(field, "%s to %s".formatted(min, max), value.toString());
 		}
@@ -72,8 +72,8 @@ public record WorkerSettings(String name, Map<String, QueueSettings> queues, Dur
 	 */
 	int longestClaimedPayload() {
 		long jobs = slots() + (long) this.queues.size() * QueueDispatcher.MAX_PREFETCHED_JOBS;
-		long each = Runtime.getRuntime().maxMemory() / HEAP_PER_CLAIMED / Math.max(1, jobs);
-		return (int) Math.max(SHORT_PAYLOAD, Math.min(Integer.MAX_VALUE, each));
+		long each = Runtime.getRuntime().maxMemory() / CLAIMED_PAYLOAD_HEAP_DIVISOR / Math.max(1, jobs);
+		return (int) Math.max(SHORT_PAYLOAD_BYTES, Math.min(Integer.MAX_VALUE, each));
 	}
 
 }

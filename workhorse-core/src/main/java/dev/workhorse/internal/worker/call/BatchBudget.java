@@ -12,9 +12,9 @@ public final class BatchBudget {
 
 	private final int resultBytes;
 
-	private volatile int jobs = Integer.MAX_VALUE;
+	private volatile int maxJobsByPayloadSize = Integer.MAX_VALUE;
 
-	private volatile int jobsByResults = Integer.MAX_VALUE;
+	private volatile int maxJobsByResultSize = Integer.MAX_VALUE;
 
 	/**
 	 * Create the memory budget for the batches of one job type in one queue.
@@ -34,7 +34,7 @@ public final class BatchBudget {
 	 * fit into its memory budget.
 	 */
 	public int jobs() {
-		return Math.min(this.jobs, this.jobsByResults);
+		return Math.min(this.maxJobsByPayloadSize, this.maxJobsByResultSize);
 	}
 
 	int resultBytes() {
@@ -47,7 +47,7 @@ public final class BatchBudget {
 	 * @param fitted how many results fitted into the budget
 	 */
 	void resultsOverflowed(int fitted) {
-		this.jobsByResults = Math.min(this.jobsByResults, fitted);
+		this.maxJobsByResultSize = Math.min(this.maxJobsByResultSize, fitted);
 	}
 
 	/**
@@ -55,11 +55,11 @@ public final class BatchBudget {
 	 */
 	void resultsFitted(int jobs, long bytes) {
 		long fitting = (long) this.resultBytes * jobs / Math.max(1, bytes);
-		this.jobsByResults = (int) Math.min(Integer.MAX_VALUE, Math.max(this.jobsByResults, fitting));
+		this.maxJobsByResultSize = (int) Math.min(Integer.MAX_VALUE, Math.max(this.maxJobsByResultSize, fitting));
 	}
 
 	void used(int jobs, long bytes) {
-		this.jobs = (int) Math.max(1, (long) this.bytes * jobs / Math.max(1, bytes));
+		this.maxJobsByPayloadSize = (int) Math.max(1, (long) this.bytes * jobs / Math.max(1, bytes));
 	}
 
 }

@@ -27,7 +27,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 
 	private volatile @Nullable Object payload;
 
-	private boolean decided;
+	private boolean hasResult;
 
 	private boolean closed;
 
@@ -72,7 +72,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 
 	@Override
 	public void succeed(@Nullable Object result) {
-		String overflow = decide(result);
+		String overflow = storeSuccess(result);
 		if (overflow != null) {
 			this.results.recordNow(this.attempt, overflow);
 		}
@@ -84,7 +84,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 	 * @return {@code null} normally; the result as JSON text if it exceeds the budget, so
 	 * that the caller must store it now
 	 */
-	private synchronized @Nullable String decide(@Nullable Object result) {
+	private synchronized @Nullable String storeSuccess(@Nullable Object result) {
 		requireOpen();
 		String json;
 		try {
@@ -100,7 +100,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 			if (transactional || inTransaction) {
 				throw this.results.refuse(json);
 			}
-			this.decided = true;
+			this.hasResult = true;
 			return json;
 		}
 		if (!transactional && inTransaction && TransactionSynchronizationManager.isSynchronizationActive()) {
@@ -111,7 +111,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 			this.attempt.context().afterRollback(this::undoSuccess);
 		}
 		this.result = json;
-		this.decided = true;
+		this.hasResult = true;
 		return null;
 	}
 
@@ -120,7 +120,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 			return;
 		}
 		this.rolledBack = true;
-		this.decided = false;
+		this.hasResult = false;
 		this.result = null;
 	}
 
@@ -128,7 +128,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 	public synchronized void fail(Throwable error) {
 		requireOpen();
 		this.error = Objects.requireNonNull(error, "'error' must not be null");
-		this.decided = true;
+		this.hasResult = true;
 		rememberLogContext();
 		// If the error asks to pause the queue, note that now, because a timeout or a
 		// shutdown would discard the results of the batch.
@@ -143,7 +143,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 	}
 
 	private void requireOpen() {
-		if (this.decided || this.closed) {
+		if (this.hasResult || this.closed) {
 			throw new IllegalStateException(
 					"Job %s already has a result; call succeed or fail once, before the handler returns"
 						.formatted(this.attempt.jobId()));
@@ -158,7 +158,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 	}
 
 	synchronized boolean isDecided() {
-		return this.decided;
+		return this.hasResult;
 	}
 
 	synchronized boolean hasFailed() {
@@ -169,7 +169,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 	 * Whether the item has failed, or a rollback has undone its success.
 	 */
 	synchronized boolean isUnsuccessful() {
-		return this.error != null || (this.rolledBack && !this.decided);
+		return this.error != null || (this.rolledBack && !this.hasResult);
 	}
 
 	/**

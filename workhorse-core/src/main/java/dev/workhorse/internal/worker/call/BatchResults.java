@@ -15,7 +15,7 @@ import dev.workhorse.internal.worker.recording.ResultRecorder;
  */
 final class BatchResults {
 
-	private static final Duration RECHECK = Duration.ofMillis(5);
+	private static final Duration RECHECK_INTERVAL = Duration.ofMillis(5);
 
 	private final BatchBudget budget;
 
@@ -56,7 +56,7 @@ final class BatchResults {
 			this.recorder.record(AttemptResult.succeeded(attempt, result, duration()));
 		}
 		while (this.recorder.isFull() && !Thread.currentThread().isInterrupted()) {
-			LockSupport.parkNanos(RECHECK.toNanos());
+			LockSupport.parkNanos(RECHECK_INTERVAL.toNanos());
 		}
 	}
 

@@ -83,7 +83,7 @@ public final class BatchRunner {
 	}
 
 	private @Nullable BatchItem toItem(Attempt attempt, BatchResults results) {
-		AttemptResult failure = HandlerInvoker.refuse(attempt);
+		AttemptResult failure = HandlerInvoker.failureIfNotRunnable(attempt);
 		if (failure == null) {
 			try {
 				this.invoker.fetchPayload(attempt);

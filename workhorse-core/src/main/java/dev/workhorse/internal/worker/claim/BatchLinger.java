@@ -30,34 +30,34 @@ final class BatchLinger {
 
 	private final String queue;
 
-	private final Claimable everything;
+	private final Claimable allTypesClaimable;
 
-	private final List<HandlerDefinition> withBatchLinger;
+	private final List<HandlerDefinition> handlersWithLinger;
 
 	private long skipChecksUntil = NodeClock.nanos();
 
 	BatchLinger(SchemaJdbc jdbc, String queue, Map<String, HandlerDefinition> handlers) {
 		this.jdbc = jdbc;
 		this.queue = queue;
-		this.everything = new Claimable(handlers.keySet(), Integer.MAX_VALUE, SlotClaim.UNTIL_WOKEN);
-		this.withBatchLinger = handlers.values()
+		this.allTypesClaimable = new Claimable(handlers.keySet(), Integer.MAX_VALUE, SlotClaim.UNTIL_WOKEN);
+		this.handlersWithLinger = handlers.values()
 			.stream()
 			.filter((handler) -> handler.batching() != null && !handler.batching().linger().isZero())
 			.toList();
 	}
 
 	Claimable check() {
-		if (this.withBatchLinger.isEmpty() || NodeClock.nanos() - this.skipChecksUntil < 0) {
-			return this.everything;
+		if (this.handlersWithLinger.isEmpty() || NodeClock.nanos() - this.skipChecksUntil < 0) {
+			return this.allTypesClaimable;
 		}
-		Set<String> types = new HashSet<>(this.everything.types());
+		Set<String> types = new HashSet<>(this.allTypesClaimable.types());
 		int maxJobs = Integer.MAX_VALUE;
 		Duration untilNext = SlotClaim.UNTIL_WOKEN;
-		for (HandlerDefinition handler : this.withBatchLinger) {
-			BatchCandidates ready = BatchCandidates.find(this.jdbc, this.queue, this.everything.types(), handler);
+		for (HandlerDefinition handler : this.handlersWithLinger) {
+			BatchCandidates ready = BatchCandidates.find(this.jdbc, this.queue, this.allTypesClaimable.types(), handler);
 			if (ready.cutShort()) {
 				this.skipChecksUntil = NodeClock.nanos() + SKIP_DURING_BACKLOG.toNanos();
-				return this.everything;
+				return this.allTypesClaimable;
 			}
 			Batching batching = Objects.requireNonNull(handler.batching());
 			Duration left = batching.linger().minus(ready.longestWait());

@@ -19,13 +19,13 @@ final class KeyScans {
 	 * How many concurrency keys one claim reads. This determines how soon the scan finds
 	 * a key that has become able to start a job without any notification.
 	 */
-	static final int SLICE = 2_500;
+	static final int KEYS_PER_SLICE = 2_500;
 
 	/**
 	 * How long a requested scan pauses between claims, for each key that the last claim
 	 * has read. This keeps such scans from occupying the database.
 	 */
-	private static final Duration PAUSE = Duration.ofNanos(100_000);
+	private static final Duration PAUSE_PER_KEY = Duration.ofNanos(100_000);
 
 	/**
 	 * The min time between two portions of the background scan of keys. It is less than
@@ -50,13 +50,13 @@ final class KeyScans {
 	 * How many more times the scan must reach the last concurrency key, so that every key
 	 * has been read since the latest {@link #request()}.
 	 */
-	private int requestedEnds;
+	private int remainingPasses;
 
-	private long slicedAt = NodeClock.nanos();
+	private long lastSliceAt = NodeClock.nanos();
 
-	private int lastSize;
+	private int lastSliceSize;
 
-	private boolean slicing;
+	private boolean claimReadsSlice;
 
 	KeyScans(OldSnapshot snapshot) {
 		this.snapshot = snapshot;
@@ -68,14 +68,14 @@ final class KeyScans {
 	 * last keys.
 	 */
 	void request() {
-		this.requestedEnds = (isAtStart()) ? 1 : 2;
+		this.remainingPasses = (isAtStart()) ? 1 : 2;
 	}
 
 	void reset() {
 		this.afterRank = Short.MIN_VALUE;
 		this.afterKey = RoundRobinCursor.BEFORE_ALL_KEYS;
-		this.requestedEnds = 0;
-		this.lastSize = 0;
+		this.remainingPasses = 0;
+		this.lastSliceSize = 0;
 	}
 
 	private boolean isAtStart() {
@@ -83,9 +83,9 @@ final class KeyScans {
 	}
 
 	void begin(ObjectNode search) {
-		this.slicing = (this.requestedEnds > 0) ? untilNext().isZero()
-				: !this.snapshot.exists() && after(SHORTEST_INTERVAL).isZero();
-		search.put("slice", (this.slicing) ? SLICE : 0)
+		this.claimReadsSlice = (this.remainingPasses > 0) ? untilNext().isZero()
+				: !this.snapshot.exists() && remainingOf(SHORTEST_INTERVAL).isZero();
+		search.put("slice", (this.claimReadsSlice) ? KEYS_PER_SLICE : 0)
 			.put("after_rank", this.afterRank)
 			.put("after_key", this.afterKey);
 	}
@@ -96,16 +96,16 @@ final class KeyScans {
 	 * @return whether this one slice covered all keys
 	 */
 	boolean end(Slice slice) {
-		if (!this.slicing) {
+		if (!this.claimReadsSlice) {
 			return false;
 		}
-		boolean whole = isAtStart() && slice.size() < SLICE;
-		this.slicedAt = NodeClock.nanos();
-		this.lastSize = slice.size();
-		if (slice.size() < SLICE) {
+		boolean whole = isAtStart() && slice.size() < KEYS_PER_SLICE;
+		this.lastSliceAt = NodeClock.nanos();
+		this.lastSliceSize = slice.size();
+		if (slice.size() < KEYS_PER_SLICE) {
 			this.afterRank = Short.MIN_VALUE;
 			this.afterKey = RoundRobinCursor.BEFORE_ALL_KEYS;
-			this.requestedEnds = Math.max(0, this.requestedEnds - 1);
+			this.remainingPasses = Math.max(0, this.remainingPasses - 1);
 		}
 		else {
 			this.afterRank = slice.lastRank();
@@ -119,14 +119,14 @@ final class KeyScans {
 	 * portion (slice) of the concurrency keys.
 	 */
 	Duration untilNext() {
-		if (this.requestedEnds > 0) {
-			return after(PAUSE.multipliedBy(this.lastSize));
+		if (this.remainingPasses > 0) {
+			return remainingOf(PAUSE_PER_KEY.multipliedBy(this.lastSliceSize));
 		}
-		return (this.snapshot.exists()) ? SlotClaim.UNTIL_WOKEN : after(LONGEST_INTERVAL);
+		return (this.snapshot.exists()) ? SlotClaim.UNTIL_WOKEN : remainingOf(LONGEST_INTERVAL);
 	}
 
-	private Duration after(Duration interval) {
-		return Duration.ofNanos(Math.max(0, this.slicedAt + interval.toNanos() - NodeClock.nanos()));
+	private Duration remainingOf(Duration interval) {
+		return Duration.ofNanos(Math.max(0, this.lastSliceAt + interval.toNanos() - NodeClock.nanos()));
 	}
 
 	/**

@@ -18,11 +18,11 @@ final class Peers {
 	 * that joins meanwhile may get no notification, and then finds its first jobs by
 	 * polling.
 	 */
-	private static final long VALID = Duration.ofSeconds(1).toNanos();
+	private static final long CACHE_NANOS = Duration.ofSeconds(1).toNanos();
 
 	private final BooleanSupplier query;
 
-	private long askedAt = NodeClock.nanos() - VALID;
+	private long lastQueriedAt = NodeClock.nanos() - CACHE_NANOS;
 
 	private boolean differ;
 
@@ -32,9 +32,9 @@ final class Peers {
 
 	boolean differ() {
 		long now = NodeClock.nanos();
-		if (now - this.askedAt >= VALID) {
+		if (now - this.lastQueriedAt >= CACHE_NANOS) {
 			this.differ = this.query.getAsBoolean();
-			this.askedAt = now;
+			this.lastQueriedAt = now;
 		}
 		return this.differ;
 	}

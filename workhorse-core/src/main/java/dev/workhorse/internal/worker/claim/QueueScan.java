@@ -14,7 +14,7 @@ import dev.workhorse.internal.worker.scan.ScanOverlap;
  */
 final class QueueScan {
 
-	private final int types;
+	private final int typeCount;
 
 	private final ScanOverlap overlap;
 
@@ -25,7 +25,7 @@ final class QueueScan {
 	 * @param types how many job types the node handles
 	 */
 	QueueScan(int types, OldSnapshot snapshot) {
-		this.types = types;
+		this.typeCount = types;
 		this.overlap = new ScanOverlap(snapshot);
 	}
 
@@ -68,7 +68,7 @@ final class QueueScan {
 	}
 
 	boolean coversAllTypes(ClaimRequest request) {
-		return request.types().size() >= this.types;
+		return request.types().size() >= this.typeCount;
 	}
 
 }

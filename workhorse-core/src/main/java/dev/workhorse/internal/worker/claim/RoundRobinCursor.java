@@ -15,9 +15,9 @@ record RoundRobinCursor(String firstKey, int rank, int round, String key) {
 	/** Sorts before every concurrency key, since none is empty. */
 	static final String BEFORE_ALL_KEYS = "";
 
-	static final RoundRobinCursor FIRST = behind(BEFORE_ALL_KEYS);
+	static final RoundRobinCursor FIRST = startingAfter(BEFORE_ALL_KEYS);
 
-	static RoundRobinCursor behind(String firstKey) {
+	static RoundRobinCursor startingAfter(String firstKey) {
 		return new RoundRobinCursor(firstKey, Short.MIN_VALUE, 2, BEFORE_ALL_KEYS);
 	}
 

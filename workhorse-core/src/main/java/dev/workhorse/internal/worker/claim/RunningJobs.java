@@ -27,20 +27,20 @@ final class RunningJobs {
 
 	private final OldSnapshot snapshot;
 
-	private Instant since = ScanOverlap.START;
+	private Instant earliestRunningStart = ScanOverlap.START;
 
 	private long countedAt = NodeClock.nanos();
 
-	private long sentAt;
+	private long claimSentAt;
 
 	RunningJobs(OldSnapshot snapshot) {
 		this.snapshot = snapshot;
 	}
 
 	void begin(MapSqlParameterSource values) {
-		this.sentAt = NodeClock.nanos();
-		values.addValue("running_since", ScanOverlap.text((this.snapshot.exists()) ? this.since : ScanOverlap.START))
-			.addValue("counted_ms_ago", MARGIN.plusNanos(this.sentAt - this.countedAt).toMillis());
+		this.claimSentAt = NodeClock.nanos();
+		values.addValue("running_since", ScanOverlap.text((this.snapshot.exists()) ? this.earliestRunningStart : ScanOverlap.START))
+			.addValue("counted_ms_ago", MARGIN.plusNanos(this.claimSentAt - this.countedAt).toMillis());
 	}
 
 	/**
@@ -51,8 +51,8 @@ final class RunningJobs {
 	 */
 	void end(@Nullable Instant earliestStart) {
 		if (earliestStart != null) {
-			this.since = earliestStart.minus(MARGIN);
-			this.countedAt = this.sentAt;
+			this.earliestRunningStart = earliestStart.minus(MARGIN);
+			this.countedAt = this.claimSentAt;
 		}
 	}
 

@@ -192,10 +192,10 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 	@Test
 	void withManyOpenKeysItVisitsAllUntilOneClaimHasLeftNone() {
 		underAnOldSnapshot(ONE_PER_KEY);
-		jobs(OpenKeys.MAX_OPEN + 1, "concurrency_key = job_id");
+		jobs(OpenKeys.MAX_TRACKED_KEYS + 1, "concurrency_key = job_id");
 		assertThat(claimed(1)).hasSize(1);
 		job("concurrency_key = 'y', " + OLD);
-		assertThat(claimed(100)).hasSize(OpenKeys.MAX_OPEN + 1);
+		assertThat(claimed(100)).hasSize(OpenKeys.MAX_TRACKED_KEYS + 1);
 		job("concurrency_key = 'z', " + OLD);
 		UUID recent = job("concurrency_key = 'zz'");
 		assertThat(claimed(5)).containsExactly(recent);
@@ -205,7 +205,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 	@ValueSource(strings = { "busy key", "claim ahead", "other type" })
 	void claimThatHasLeftAJobDoesNotEndTheVisits(String reason) {
 		underAnOldSnapshot(ONE_PER_KEY);
-		jobs(OpenKeys.MAX_OPEN + 1, "concurrency_key = job_id");
+		jobs(OpenKeys.MAX_TRACKED_KEYS + 1, "concurrency_key = job_id");
 		claimed(1);
 		execute("delete from workhorse.job_run");
 		UUID left = job("concurrency_key = 'a', crashes = 1, " + OLD);
@@ -298,7 +298,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 
 	@Test
 	void amongManyBlockedKeysNewAndFreedOnesStartWithTheNextClaim() {
-		amongBlockedKeys(KeyScans.SLICE + 100);
+		amongBlockedKeys(KeyScans.KEYS_PER_SLICE + 100);
 		UUID recent = job("concurrency_key = 'z', run_at = workhorse.clock()");
 		UUID freed = job("concurrency_key = 'y', " + OLD);
 		UUID unnoticed = job("concurrency_key = 'x', " + OLD);
@@ -316,7 +316,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 
 	@Test
 	void hintOfAnyAgeCausesAQuickKeyScanThatAlsoReadsTheKeysBehindTheLastSlice() {
-		amongBlockedKeys(KeyScans.SLICE + 100);
+		amongBlockedKeys(KeyScans.KEYS_PER_SLICE + 100);
 		pass(Duration.ofSeconds(1));
 		claim(5);
 		UUID behind = job("concurrency_key = '0', " + OLD);
@@ -328,7 +328,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 
 	@Test
 	void onceFewKeysAreLeftItVisitsAllAgain() {
-		amongBlockedKeys(OpenKeys.MIN_KEYS + 30);
+		amongBlockedKeys(OpenKeys.MIN_KEYS_TO_TRACK + 30);
 		execute("delete from workhorse.job_run");
 		pass(Duration.ofSeconds(1));
 		claim(5);
@@ -339,7 +339,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 	@Test
 	void keyThatOpensBehindTheRoundRobinCursorGetsAnotherRound() {
 		limit(QueueSettings.DEFAULTS.inOrder());
-		blockKeys(OpenKeys.MIN_KEYS + 30);
+		blockKeys(OpenKeys.MIN_KEYS_TO_TRACK + 30);
 		IntStream.range(0, 3).forEach((i) -> claim(5));
 		UUID behind = job("concurrency_key = '0', " + OLD);
 		List<UUID> found = new ArrayList<>();
