@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param scope the namespace of the key, 1 to 256 UTF-8 bytes
  * @param value the key, 1 to 512 UTF-8 bytes, compared byte for byte
  * @param owner the user or tenant that the key belongs to, so that equal keys of
- * different owners do not collide; 1 to 512 UTF-8 bytes, or {@code null} for none;
- * hashed with the key and never shown
+ * different owners do not collide; 1 to 512 UTF-8 bytes, or {@code null} for none; hashed
+ * with the key and never shown
  */
 public record EnqueueKey(String scope, String value, @Nullable String owner) {
 

@@ -17,7 +17,8 @@ public final class PrintableText {
 	 * Matches control characters, Unicode line and paragraph separators, and the
 	 * characters that change the direction of text.
 	 */
-	private static final Pattern CONTROL_CHARACTERS = Pattern.compile("[\\p{Cc}\\x{2028}-\\x{202E}\\x{2066}-\\x{2069}]");
+	private static final Pattern CONTROL_CHARACTERS = Pattern
+		.compile("[\\p{Cc}\\x{2028}-\\x{202E}\\x{2066}-\\x{2069}]");
 
 	private PrintableText() {
 	}
@@ -28,7 +29,8 @@ public final class PrintableText {
 	 * @return the text on one line, with escapes such as {@code \n} and {@code \u001b}
 	 */
 	public static String of(String text) {
-		return CONTROL_CHARACTERS.matcher(text).replaceAll((match) -> Matcher.quoteReplacement(escape(match.group().charAt(0))));
+		return CONTROL_CHARACTERS.matcher(text)
+			.replaceAll((match) -> Matcher.quoteReplacement(escape(match.group().charAt(0))));
 	}
 
 	private static String escape(char character) {

@@ -27,8 +27,7 @@ public enum InvokeOutcome implements Labeled {
 
 	/**
 	 * The job with this key had already finished. Only its stored payload was changed,
-	 * and
-	 * nothing runs.
+	 * and nothing runs.
 	 */
 	RETAINED,
 

@@ -10,9 +10,12 @@ import org.jspecify.annotations.Nullable;
  * job ends, so a change affects only jobs that end later. With zero, the next cleanup
  * removes the job.
  *
- * @param succeeded how long succeeded jobs are kept, or {@code null} for the configured default
- * @param failed how long dead letters are kept, or {@code null} for the configured default
- * @param cancelled how long cancelled jobs are kept, or {@code null} for the configured default
+ * @param succeeded how long succeeded jobs are kept, or {@code null} for the configured
+ * default
+ * @param failed how long dead letters are kept, or {@code null} for the configured
+ * default
+ * @param cancelled how long cancelled jobs are kept, or {@code null} for the configured
+ * default
  */
 public record HandlerRetention(@Nullable Duration succeeded, @Nullable Duration failed, @Nullable Duration cancelled) {
 

@@ -4,8 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One job of a batch. Call {@link #succeed} or {@link #fail} at most once, from any
- * thread, before the handler
- * returns. Results are stored after the handler returns, or earlier if they are large.
+ * thread, before the handler returns. Results are stored after the handler returns, or
+ * earlier if they are large.
  *
  * @param <P> the type of the payload
  * @see BatchHandler

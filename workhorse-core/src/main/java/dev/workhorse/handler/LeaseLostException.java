@@ -6,8 +6,7 @@ import dev.workhorse.WorkhorseException;
 /**
  * Thrown when a handler takes a step or emits an event after its attempt has lost its
  * lease, or its job was superseded by a newer request with the same key. Another attempt
- * has taken over, so the handler should
- * end.
+ * has taken over, so the handler should end.
  */
 public class LeaseLostException extends WorkhorseException {
 

@@ -29,9 +29,11 @@ public final class TypeIds {
 
 	private static final String TYPE_ID_MEMBER = "\\s*+\"" + PREFIX + REST_OF_STRING + "\\s*+:\\s*+\"" + REST_OF_STRING;
 
-	private static final Pattern TYPE_ID_MEMBER_WITH_COMMA = Pattern.compile("," + TYPE_ID_MEMBER + "|(?<=\\{)" + TYPE_ID_MEMBER + "\\s*+,?");
+	private static final Pattern TYPE_ID_MEMBER_WITH_COMMA = Pattern
+		.compile("," + TYPE_ID_MEMBER + "|(?<=\\{)" + TYPE_ID_MEMBER + "\\s*+,?");
 
-	private static final Pattern TYPE_ID_NAME_PREFIX = Pattern.compile("(?<!\\\\)\"" + PREFIX + "(?=" + REST_OF_STRING + "\\s*+:)");
+	private static final Pattern TYPE_ID_NAME_PREFIX = Pattern
+		.compile("(?<!\\\\)\"" + PREFIX + "(?=" + REST_OF_STRING + "\\s*+:)");
 
 	private TypeIds() {
 	}
@@ -113,7 +115,8 @@ public final class TypeIds {
 				found.add(info);
 			}
 			collectTypeInfos(type.getSuperType(), visited, found);
-			ReflectionUtils.doWithFields(raw, (field) -> collectTypeInfos(ResolvableType.forField(field), visited, found),
+			ReflectionUtils.doWithFields(raw,
+					(field) -> collectTypeInfos(ResolvableType.forField(field), visited, found),
 					(field) -> !Modifier.isStatic(field.getModifiers()));
 		}
 	}

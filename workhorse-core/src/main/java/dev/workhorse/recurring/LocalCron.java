@@ -38,7 +38,10 @@ final class LocalCron {
 		String[] fields = cron.toString().strip().split("\\s+", -1);
 		this.everyHour = coversEveryHour(fields[HOUR_FIELD]);
 		if (fields[DAY_FIELD].contains("L") || fields[DAY_FIELD].contains("W")) {
-			this.days = Arrays.stream(fields[DAY_FIELD].split(",")).map(LocalCron::dayOfMonthMatcher).reduce(Predicate::or).orElseThrow();
+			this.days = Arrays.stream(fields[DAY_FIELD].split(","))
+				.map(LocalCron::dayOfMonthMatcher)
+				.reduce(Predicate::or)
+				.orElseThrow();
 			fields[DAY_FIELD] = "*";
 			this.candidates = CronExpression.parse(String.join(" ", fields));
 		}

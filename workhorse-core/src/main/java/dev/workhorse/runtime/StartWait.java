@@ -44,7 +44,9 @@ final class StartWait {
 	 */
 	void awaitWithTimeout() {
 		long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
-		this.stores.stream().filter((store) -> !store.awaitFirstStartAttempt(deadline)).forEach(StartWait::logStillStarting);
+		this.stores.stream()
+			.filter((store) -> !store.awaitFirstStartAttempt(deadline))
+			.forEach(StartWait::logStillStarting);
 	}
 
 	/**

@@ -43,7 +43,8 @@ final class StoreDeclarations {
 	 * @param reachable whether the database has answered during this start
 	 */
 	void declareFailureHandlers(Collection<HandlerDefinition> handlers, boolean reachable) {
-		if (!FailureHandlers.failureHandlersAmong(handlers).isEmpty() || (reachable && this.schemaMode != SchemaMode.NONE)) {
+		if (!FailureHandlers.failureHandlersAmong(handlers).isEmpty()
+				|| (reachable && this.schemaMode != SchemaMode.NONE)) {
 			this.failureHandlers.declare(handlers);
 		}
 	}

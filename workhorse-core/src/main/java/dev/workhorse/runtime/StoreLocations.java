@@ -34,8 +34,8 @@ final class StoreLocations {
 	 * reserved the same schema of the same database.
 	 */
 	void claim(ServedStore store) {
-		SchemaReservation claim = new SchemaReservation(store, this.settings.schemaOf(store.declaration), store.database.guard.identify(),
-				cluster(store));
+		SchemaReservation claim = new SchemaReservation(store, this.settings.schemaOf(store.declaration),
+				store.database.guard.identify(), cluster(store));
 		try {
 			add(claim).forEach(claim::checkAgainst);
 		}

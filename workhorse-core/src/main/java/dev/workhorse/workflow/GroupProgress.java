@@ -37,7 +37,8 @@ public interface GroupProgress {
 	int cancelled();
 
 	/**
-	 * Count the members or prerequisites that are no longer stored, because they were purged (deleted from their queue).
+	 * Count the members or prerequisites that are no longer stored, because they were
+	 * purged (deleted from their queue).
 	 * @return the number of jobs
 	 */
 	int removed();

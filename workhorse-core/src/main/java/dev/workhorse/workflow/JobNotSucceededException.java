@@ -8,7 +8,8 @@ import dev.workhorse.operations.JobState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when an awaited job failed, was cancelled or does not exist, or its result was erased (deleted together with the job's other data, on request).
+ * Thrown when an awaited job failed, was cancelled or does not exist, or its result was
+ * erased (deleted together with the job's other data, on request).
  */
 public class JobNotSucceededException extends WorkhorseException {
 
@@ -18,7 +19,10 @@ public class JobNotSucceededException extends WorkhorseException {
 	/** The final state of the job, or {@code null} if the job does not exist. */
 	private final @Nullable JobState state;
 
-	/** The type of the job's last error, usually an exception class name, or {@code null} if there was no error. */
+	/**
+	 * The type of the job's last error, usually an exception class name, or {@code null}
+	 * if there was no error.
+	 */
 	private final @Nullable String errorType;
 
 	/** The message of the job's last error, or the reason for its cancellation. */
@@ -49,7 +53,9 @@ public class JobNotSucceededException extends WorkhorseException {
 		}
 		String cause = ((type != null) ? ": " + type : "") + ((message != null) ? ": " + message : "");
 		if ("prerequisite-failed".equals(type)) {
-			// The job failed because a job that it depends on did. Do not append "retry it" as below: the error message already says what to do, and retrying only this job would fail again.
+			// The job failed because a job that it depends on did. Do not append "retry
+			// it" as below: the error message already says what to do, and retrying only
+			// this job would fail again.
 			return "failed" + cause;
 		}
 		return (state == JobState.FAILED) ? "failed" + cause + "; retry it, then wait again"
@@ -57,7 +63,8 @@ public class JobNotSucceededException extends WorkhorseException {
 	}
 
 	/**
-	 * Return the id of the awaited job. If that job was superseded (replaced by a newer request with the same key), return the id of its latest replacement.
+	 * Return the id of the awaited job. If that job was superseded (replaced by a newer
+	 * request with the same key), return the id of its latest replacement.
 	 * @return its id
 	 */
 	public UUID jobId() {

@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 public interface LinkedJob {
 
 	/**
-	 * The id of the linked job. If a prerequisite was superseded (replaced by a newer request with the same key) or redriven (run again as a new job after it failed), this is the id of the new job.
+	 * The id of the linked job. If a prerequisite was superseded (replaced by a newer
+	 * request with the same key) or redriven (run again as a new job after it failed),
+	 * this is the id of the new job.
 	 * @return the id
 	 */
 	UUID jobId();
@@ -45,7 +47,8 @@ public interface LinkedJob {
 	 * @param <T> the type of the result
 	 * @param type the class of the result
 	 * @return the result, {@code null} if the handler returned none
-	 * @throws IllegalStateException if the job has not succeeded, is no longer stored, or its result was erased (deleted on request)
+	 * @throws IllegalStateException if the job has not succeeded, is no longer stored, or
+	 * its result was erased (deleted on request)
 	 */
 	<T> @Nullable T result(Class<T> type);
 

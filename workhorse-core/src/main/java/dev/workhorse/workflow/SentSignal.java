@@ -24,13 +24,15 @@ public interface SentSignal {
 
 	/**
 	 * Return who sent the signal.
-	 * @return the sender, or {@code null} if the sender did not set {@code SignalOptions.audit}
+	 * @return the sender, or {@code null} if the sender did not set
+	 * {@code SignalOptions.audit}
 	 */
 	@Nullable String by();
 
 	/**
 	 * Return why the signal was sent.
-	 * @return the reason, or {@code null} if the sender did not set {@code SignalOptions.audit}
+	 * @return the reason, or {@code null} if the sender did not set
+	 * {@code SignalOptions.audit}
 	 */
 	@Nullable String reason();
 
@@ -53,8 +55,12 @@ public interface SentSignal {
 	boolean isDiscarded();
 
 	/**
-	 * Return why the signal's payload was discarded as unreadable: the error message of the constructor, deserializer or validation constraint that rejected it. The job's timeline (its history) also gives a reason, but only this message may quote the payload.
-	 * @return the message, or {@code null} if the signal was not discarded, or the reason in the timeline is all that is known
+	 * Return why the signal's payload was discarded as unreadable: the error message of
+	 * the constructor, deserializer or validation constraint that rejected it. The job's
+	 * timeline (its history) also gives a reason, but only this message may quote the
+	 * payload.
+	 * @return the message, or {@code null} if the signal was not discarded, or the reason
+	 * in the timeline is all that is known
 	 */
 	@Nullable String discardMessage();
 

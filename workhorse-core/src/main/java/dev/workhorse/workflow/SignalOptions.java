@@ -29,7 +29,8 @@ public final class SignalOptions {
 	}
 
 	/**
-	 * Return the default options. They have no idempotency key, so every call sends a new signal.
+	 * Return the default options. They have no idempotency key, so every call sends a new
+	 * signal.
 	 * @return the options
 	 */
 	public static SignalOptions defaults() {
@@ -59,8 +60,10 @@ public final class SignalOptions {
 	/**
 	 * Read the payload strictly, and discard the signal if it does not fit the awaited
 	 * type: if it has an unknown member or a value of the wrong kind, lacks a required
-	 * member, or violates a constraint. The job then keeps waiting, the signal's idempotency key can be used again, and the job's timeline says why. By default, a signal is read like any payload; if
-	 * that fails, so does the attempt, and the signal is kept for a corrected handler.
+	 * member, or violates a constraint. The job then keeps waiting, the signal's
+	 * idempotency key can be used again, and the job's timeline says why. By default, a
+	 * signal is read like any payload; if that fails, so does the attempt, and the signal
+	 * is kept for a corrected handler.
 	 * @return new options
 	 */
 	public SignalOptions discardIfUnreadable() {
@@ -81,7 +84,8 @@ public final class SignalOptions {
 	}
 
 	/**
-	 * Return whether sending the signal throws an exception if its payload cannot be read as the type that the job waits for.
+	 * Return whether sending the signal throws an exception if its payload cannot be read
+	 * as the type that the job waits for.
 	 * @return {@code true} after {@link #refuseIfUnreadable()}
 	 */
 	public boolean isRefusable() {

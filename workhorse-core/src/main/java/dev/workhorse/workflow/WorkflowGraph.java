@@ -6,8 +6,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The graph of a workflow: the jobs that are connected as parents, children, prerequisites or members of a group. Similar jobs and long chains of jobs are collapsed into single nodes, so the graph has at most 30 stages (levels of depth) of 8 nodes each. Do not implement this interface or those inside it: later versions
- * may add methods.
+ * The graph of a workflow: the jobs that are connected as parents, children,
+ * prerequisites or members of a group. Similar jobs and long chains of jobs are collapsed
+ * into single nodes, so the graph has at most 30 stages (levels of depth) of 8 nodes
+ * each. Do not implement this interface or those inside it: later versions may add
+ * methods.
  */
 public interface WorkflowGraph {
 
@@ -18,7 +21,8 @@ public interface WorkflowGraph {
 	List<Node> nodes();
 
 	/**
-	 * Return whether the workflow is too large to read, so that the graph omits the jobs that are farthest from the job whose id you passed to {@link Workflows#graph}.
+	 * Return whether the workflow is too large to read, so that the graph omits the jobs
+	 * that are farthest from the job whose id you passed to {@link Workflows#graph}.
 	 * @return whether jobs are missing
 	 */
 	boolean isCapped();
@@ -55,19 +59,22 @@ public interface WorkflowGraph {
 		@Nullable String type();
 
 		/**
-		 * Return the id of the group that all jobs in this node are members of. It is the id of the group's callback, the job that runs after all members have ended.
+		 * Return the id of the group that all jobs in this node are members of. It is the
+		 * id of the group's callback, the job that runs after all members have ended.
 		 * @return the id, or {@code null} if the jobs have no group in common
 		 */
 		@Nullable UUID groupId();
 
 		/**
 		 * Return the parent of all jobs in this node.
-		 * @return the id of the parent job, or {@code null} if the jobs have no parent in common
+		 * @return the id of the parent job, or {@code null} if the jobs have no parent in
+		 * common
 		 */
 		@Nullable UUID parentId();
 
 		/**
-		 * Return the length of the chain (jobs that each wait for the previous one) that was collapsed into this node.
+		 * Return the length of the chain (jobs that each wait for the previous one) that
+		 * was collapsed into this node.
 		 * @return the length of the chain, or 1 if the node is not a collapsed chain
 		 */
 		int steps();
@@ -93,7 +100,9 @@ public interface WorkflowGraph {
 		int from();
 
 		/**
-		 * Return how the two nodes are related: {@code child} if the edge leads from a parent to its child, or else the label of the {@link LinkKind} by which the target depends on the source.
+		 * Return how the two nodes are related: {@code child} if the edge leads from a
+		 * parent to its child, or else the label of the {@link LinkKind} by which the
+		 * target depends on the source.
 		 * @return the kind of edge
 		 */
 		String kind();
@@ -106,7 +115,9 @@ public interface WorkflowGraph {
 	interface Part {
 
 		/**
-		 * Return the state that these jobs share: the label of a job state, {@code retrying} for jobs that wait for their next attempt, or {@code removed} for jobs that are no longer stored.
+		 * Return the state that these jobs share: the label of a job state,
+		 * {@code retrying} for jobs that wait for their next attempt, or {@code removed}
+		 * for jobs that are no longer stored.
 		 * @return the state
 		 */
 		String state();
@@ -118,7 +129,8 @@ public interface WorkflowGraph {
 		long jobs();
 
 		/**
-		 * Return the first of the node's jobs that are in this state, as an example of them.
+		 * Return the first of the node's jobs that are in this state, as an example of
+		 * them.
 		 * @return the first job, or {@code null} if it is no longer stored
 		 */
 		@Nullable WorkflowJob first();

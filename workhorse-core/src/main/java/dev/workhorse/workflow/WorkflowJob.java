@@ -45,7 +45,8 @@ public interface WorkflowJob {
 	Instant createdAt();
 
 	/**
-	 * Return the reasons why the job is blocked from running, such as a paused queue or an unfinished prerequisite.
+	 * Return the reasons why the job is blocked from running, such as a paused queue or
+	 * an unfinished prerequisite.
 	 * @return the reasons
 	 */
 	List<JobHold> holds();

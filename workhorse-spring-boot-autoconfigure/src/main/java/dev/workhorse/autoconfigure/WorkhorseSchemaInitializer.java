@@ -50,7 +50,9 @@ final class WorkhorseSchemaInitializer implements InitializingBean {
 	@Override
 	public void afterPropertiesSet() {
 		if (this.workhorse.hasStores()) {
-			// With several job stores, prepare no schema here, because the list of stores may itself come from a database table. Each store prepares its schema when it starts or is first used.
+			// With several job stores, prepare no schema here, because the list of stores
+			// may itself come from a database table. Each store prepares its schema when
+			// it starts or is first used.
 			return;
 		}
 		try {

@@ -36,8 +36,10 @@ public @interface AutoConfigureWorkhorse {
 	 * for all tests.
 	 * <p>
 	 * The test then fails if a job runs in a queue that the application does not serve,
-	 * if jobs exceed a rate limit, if a handler that {@code run(payload)} calls suspends itself to wait, or awaits an event that the test emitted before the call, or if a job's rollback undoes a
-	 * {@code REQUIRES_NEW} transaction that would stay committed on a worker.
+	 * if jobs exceed a rate limit, if a handler that {@code run(payload)} calls suspends
+	 * itself to wait, or awaits an event that the test emitted before the call, or if a
+	 * job's rollback undoes a {@code REQUIRES_NEW} transaction that would stay committed
+	 * on a worker.
 	 * @return whether to be strict; by default, differences are logged as warnings
 	 */
 	boolean strict() default false;

@@ -34,7 +34,8 @@ final class CallSites {
 	}
 
 	Site current() {
-		List<StackFrame> frames = STACK.walk((all) -> all.takeWhile((frame) -> !WatchedCall.isHandlerCallFrame(frame)).toList());
+		List<StackFrame> frames = STACK
+			.walk((all) -> all.takeWhile((frame) -> !WatchedCall.isHandlerCallFrame(frame)).toList());
 		boolean inCore = false;
 		String callee = null;
 		for (StackFrame frame : frames) {

@@ -27,7 +27,8 @@ final class CrashRun extends CrashHook {
 
 	/**
 	 * Create one execution of a crash test.
-	 * @param crashesAfter receives the crash points passed so far, and returns whether to kill the handler at the latest of them
+	 * @param crashesAfter receives the crash points passed so far, and returns whether to
+	 * kill the handler at the latest of them
 	 */
 	CrashRun(Class<?> testClass, Predicate<List<Point>> crashesAfter) {
 		this.sites = new CallSites(testClass);

@@ -39,7 +39,8 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 			return Stream.of(new CrashingRun(test.at(), null));
 		}
 		// The stream is lazy, and JUnit takes the next element only after it has run the
-		// previous one. So the first run has collected the crash points by the time that last() decides how many further runs there are.
+		// previous one. So the first run has collected the crash points by the time that
+		// last() decides how many further runs there are.
 		CountingRun counting = new CountingRun(test.maxPoints());
 		return Stream.iterate(0, (number) -> number <= counting.last(), (number) -> number + 1)
 			.map((number) -> (number == 0) ? counting : new CrashingRun(number, counting.points));
@@ -80,7 +81,10 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 			this.maxPoints = maxPoints;
 		}
 
-		// How many runs with a crash to generate: one for each crash point that this first run has collected. An IDE that repeats a single failed run skips the first run. The points are then unknown, so return the maximum, to make sure that the repeated run is among those generated.
+		// How many runs with a crash to generate: one for each crash point that this
+		// first run has collected. An IDE that repeats a single failed run skips the
+		// first run. The points are then unknown, so return the maximum, to make sure
+		// that the repeated run is among those generated.
 		int last() {
 			List<Point> counted = this.points;
 			return (counted != null) ? counted.size() : this.maxPoints;
@@ -124,7 +128,8 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 	 * A run of a crash test that kills the handler at one crash point.
 	 *
 	 * @param number the position of its crash point among all points, starting at 1
-	 * @param counted all crash points that the test's first run has collected, or {@code null} if that run was skipped
+	 * @param counted all crash points that the test's first run has collected, or
+	 * {@code null} if that run was skipped
 	 */
 	private record CrashingRun(int number,
 			@Nullable List<Point> counted) implements TestTemplateInvocationContext, InvocationInterceptor {
@@ -162,7 +167,10 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 			}
 		}
 
-		// Whether the handler has reached the crash point that this run tests. The point is recognized by its code location and how often that was passed, rather than by its position in the list, because jobs may run in another order than in the first run, which collected the points.
+		// Whether the handler has reached the crash point that this run tests. The point
+		// is recognized by its code location and how often that was passed, rather than
+		// by its position in the list, because jobs may run in another order than in the
+		// first run, which collected the points.
 		private boolean isReached(List<Point> passed) {
 			if (this.counted == null) {
 				return passed.size() == this.number;
@@ -172,7 +180,9 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 		}
 
 		/**
-		 * Whether this run never reached its crash point only because a Workhorse method executed fewer SQL statements than in the first run, which collected the points.
+		 * Whether this run never reached its crash point only because a Workhorse method
+		 * executed fewer SQL statements than in the first run, which collected the
+		 * points.
 		 */
 		private boolean neededFewerStatements(List<Point> passed) {
 			if (this.counted == null) {

@@ -6,9 +6,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Creates the SQL function {@code emit} in the schema that {@value OwnSchema#EMIT_SCHEMA_PROPERTY} names,
- * as a stub that forwards to the test's own schema. It never replaces the function of a
- * real job store.
+ * Creates the SQL function {@code emit} in the schema that
+ * {@value OwnSchema#EMIT_SCHEMA_PROPERTY} names, as a stub that forwards to the test's
+ * own schema. It never replaces the function of a real job store.
  */
 final class EmitForwarder {
 
@@ -21,8 +21,8 @@ final class EmitForwarder {
 	private static final String BODY_START = "begin return ";
 
 	/**
-	 * Creates the stub of the SQL function {@code emit} under an advisory lock, because other test processes may share the
-	 * database.
+	 * Creates the stub of the SQL function {@code emit} under an advisory lock, because
+	 * other test processes may share the database.
 	 */
 	private static final String CREATE = """
 			do $$ begin
@@ -67,7 +67,8 @@ final class EmitForwarder {
 	}
 
 	/**
-	 * Create or replace the stub of the SQL function {@code emit}, so that events that are emitted through it go to this test context's schema from now on.
+	 * Create or replace the stub of the SQL function {@code emit}, so that events that
+	 * are emitted through it go to this test context's schema from now on.
 	 */
 	void forward() {
 		String found = this.jdbc.queryForObject(sql(FIND_BODY), String.class);
@@ -90,7 +91,8 @@ final class EmitForwarder {
 	}
 
 	/**
-	 * Drop the stub of the SQL function {@code emit}, unless another test context or a real job store has replaced it.
+	 * Drop the stub of the SQL function {@code emit}, unless another test context or a
+	 * real job store has replaced it.
 	 */
 	void stop() {
 		this.jdbc.execute(sql(DROP));

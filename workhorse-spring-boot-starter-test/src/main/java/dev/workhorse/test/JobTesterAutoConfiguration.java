@@ -37,7 +37,8 @@ public final class JobTesterAutoConfiguration {
 
 	@Bean
 	TestJobStores workhorseTestJobStore(JobStoreDataSource dataSource,
-			@Value("${" + OwnSchema.SCHEMA_PROPERTY + "}") String schema, @Value("${" + OwnSchema.EMIT_SCHEMA_PROPERTY + ":}") String emitSchema,
+			@Value("${" + OwnSchema.SCHEMA_PROPERTY + "}") String schema,
+			@Value("${" + OwnSchema.EMIT_SCHEMA_PROPERTY + ":}") String emitSchema,
 			@Value("${" + OwnSchema.WORKERS_PROPERTY + ":false}") boolean workers, ListableBeanFactory beans) {
 		return new TestJobStores(dataSource.get(), schema, (emitSchema.isEmpty()) ? null : emitSchema, workers, beans);
 	}
@@ -68,7 +69,8 @@ public final class JobTesterAutoConfiguration {
 	JobTester jobTester(Workhorse workhorse, TestJobStores stores, SharedConnections connections,
 			ObjectProvider<PlatformTransactionManager> managers, ObjectProvider<PayloadCodec> codecs, KeyOwners owners,
 			Environment environment) {
-		WorkerDifferenceReporter differences = new WorkerDifferenceReporter(environment.getProperty(OwnSchema.STRICT_PROPERTY, Boolean.class, false));
+		WorkerDifferenceReporter differences = new WorkerDifferenceReporter(
+				environment.getProperty(OwnSchema.STRICT_PROPERTY, Boolean.class, false));
 		ManualRuns runs = new ManualRuns(workhorse, stores, new TestTransaction(connections, managers, differences),
 				new QueueChecks(workhorse, stores, environment), differences);
 		PayloadCodec codec = codecs.getIfAvailable(Jackson2PayloadCodec::new);

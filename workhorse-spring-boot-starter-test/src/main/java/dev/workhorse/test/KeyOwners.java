@@ -10,9 +10,9 @@ import dev.workhorse.runtime.WorkhorseBuilder;
 import org.springframework.core.Ordered;
 
 /**
- * Remembers the owners (the users or tenants set with {@code Idempotency.owner}) that a test has used with each idempotency key, so
- * that assertions can find a job by the key alone. The job store keeps only a hash of
- * owner and key.
+ * Remembers the owners (the users or tenants set with {@code Idempotency.owner}) that a
+ * test has used with each idempotency key, so that assertions can find a job by the key
+ * alone. The job store keeps only a hash of owner and key.
  */
 final class KeyOwners implements WorkhorseCustomizer, Ordered {
 
@@ -20,7 +20,9 @@ final class KeyOwners implements WorkhorseCustomizer, Ordered {
 
 	@Override
 	public int getOrder() {
-		// Run before the other customizers, so that the key lookup that this class registers is called first and sees every key. Workhorse calls a later lookup only for keys that the earlier ones do not recognize.
+		// Run before the other customizers, so that the key lookup that this class
+		// registers is called first and sees every key. Workhorse calls a later lookup
+		// only for keys that the earlier ones do not recognize.
 		return Ordered.HIGHEST_PRECEDENCE;
 	}
 

@@ -52,7 +52,9 @@ final class ManualRuns {
 	}
 
 	/**
-	 * Run a callback under the conditions that a handler has on a real worker, such as no active transaction. Call the other methods of this class only from inside the callback.
+	 * Run a callback under the conditions that a handler has on a real worker, such as no
+	 * active transaction. Call the other methods of this class only from inside the
+	 * callback.
 	 */
 	int asWorker(IntSupplier work) {
 		if (this.stores.hasWorkers()) {
@@ -92,7 +94,9 @@ final class ManualRuns {
 		}
 	}
 
-	// Warns about signals that were sent to a job, but that it never read before it succeeded. This does not fail even a strict test, because a real worker leaves such signals unread too.
+	// Warns about signals that were sent to a job, but that it never read before it
+	// succeeded. This does not fail even a strict test, because a real worker leaves such
+	// signals unread too.
 	private void warnOfUnreadSignals(JobRun run) {
 		UnreadSignals.describe(this.workhorse, run.jobId())
 			.ifPresent(

@@ -22,7 +22,10 @@ record OwnSchema() implements ContextCustomizer {
 	/** The property with the name of the test schema. It is set only in test contexts. */
 	static final String SCHEMA_PROPERTY = "workhorse.test.schema";
 
-	/** The property that names the schema whose SQL function {@code emit} the application calls to publish events. Those calls are redirected to the test's schema. */
+	/**
+	 * The property that names the schema whose SQL function {@code emit} the application
+	 * calls to publish events. Those calls are redirected to the test's schema.
+	 */
 	static final String EMIT_SCHEMA_PROPERTY = "workhorse.test.emit-schema";
 
 	/** The property that enables worker threads in a test. */
@@ -39,8 +42,8 @@ record OwnSchema() implements ContextCustomizer {
 		String name = PREFIX + UUID.randomUUID().toString().replace("-", "");
 		context.getEnvironment()
 			.getPropertySources()
-			.addFirst(new MapPropertySource("workhorseTest", Map.of(SCHEMA_PROPERTY, name, "workhorse.schema.name", name,
-					"workhorse.schema.mode", "none", "workhorse.metrics.interval", "0")));
+			.addFirst(new MapPropertySource("workhorseTest", Map.of(SCHEMA_PROPERTY, name, "workhorse.schema.name",
+					name, "workhorse.schema.mode", "none", "workhorse.metrics.interval", "0")));
 	}
 
 }

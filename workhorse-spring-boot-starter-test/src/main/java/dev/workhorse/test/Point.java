@@ -40,12 +40,14 @@ record Point(String jobType, String handler, Kind kind, String event, String lin
 	enum Kind {
 
 		/**
-		 * A crash point that every run of the test passes: a commit, a SQL statement of the application, or the end of the handler.
+		 * A crash point that every run of the test passes: a commit, a SQL statement of
+		 * the application, or the end of the handler.
 		 */
 		FIXED,
 
 		/**
-		 * A crash point whose name the application chooses: the end of a named step of the handler, or a point that a test double has added with {@link CrashPoint}.
+		 * A crash point whose name the application chooses: the end of a named step of
+		 * the handler, or a point that a test double has added with {@link CrashPoint}.
 		 */
 		NAMED,
 

@@ -89,10 +89,14 @@ final class SavepointConnection implements InvocationHandler {
 			return call(target, unwrap, type);
 		}
 		if (!BaseConnection.class.equals(type[0]) || !transaction().isIdle()) {
-			// Treat unwrap like a SQL statement, which first sets the savepoint of this connection's transaction, because the caller may write through the driver's own API, such as COPY.
+			// Treat unwrap like a SQL statement, which first sets the savepoint of this
+			// connection's transaction, because the caller may write through the driver's
+			// own API, such as COPY.
 			return execute(target, unwrap, type);
 		}
-		// Report the state of the job's transaction, which is only a savepoint. The driver would report the state of the enclosing test transaction, which is always open.
+		// Report the state of the job's transaction, which is only a savepoint. The
+		// driver would report the state of the enclosing test transaction, which is
+		// always open.
 		return proxy(BaseConnection.class,
 				(proxy, method, arguments) -> (method.getName().equals("getTransactionState") && transaction().isIdle())
 						? TransactionState.IDLE : call(execute(target, unwrap, type), method, arguments));

@@ -34,7 +34,10 @@ final class Savepoints {
 
 	private final Consumer<String> differences;
 
-	/** The jobs' transactions that are currently open as savepoints inside the test's transaction, the innermost first. */
+	/**
+	 * The jobs' transactions that are currently open as savepoints inside the test's
+	 * transaction, the innermost first.
+	 */
 	private final Deque<Transaction> open = new ArrayDeque<>();
 
 	private final int baselineWriterCount;
@@ -46,7 +49,9 @@ final class Savepoints {
 	Savepoints(Connection connection, Consumer<String> differences) throws SQLException {
 		this.connection = connection;
 		this.differences = differences;
-		// This class detects a job's writes by counting the session's transaction id locks. Assign an id to the test's own transaction before the first count, so that its lock is not later mistaken for a job's write.
+		// This class detects a job's writes by counting the session's transaction id
+		// locks. Assign an id to the test's own transaction before the first count, so
+		// that its lock is not later mistaken for a job's write.
 		execute("select pg_current_xact_id()");
 		this.baselineWriterCount = count(COUNT_WRITERS);
 		this.checksConstraints = count("select count(*) from pg_trigger where tgdeferrable") > 0
@@ -80,7 +85,9 @@ final class Savepoints {
 			execute("set constraints all immediate");
 		}
 		finally {
-			// Undo "set constraints all immediate" by rolling back to the savepoint. No other statement resets each constraint to the mode (deferred or immediate) that it was declared with.
+			// Undo "set constraints all immediate" by rolling back to the savepoint. No
+			// other statement resets each constraint to the mode (deferred or immediate)
+			// that it was declared with.
 			this.connection.rollback(deferred);
 			this.connection.releaseSavepoint(deferred);
 		}
@@ -100,7 +107,8 @@ final class Savepoints {
 	}
 
 	/**
-	 * What a job sees as its own transaction. It is really a savepoint inside the test's transaction.
+	 * What a job sees as its own transaction. It is really a savepoint inside the test's
+	 * transaction.
 	 */
 	final class Transaction {
 
@@ -158,7 +166,9 @@ final class Savepoints {
 
 		private void releaseUnlessWritten() throws SQLException {
 			if (this.savepoints.size() > 1) {
-				// Keep the savepoint that began this imitated transaction. Releasing it would also release the savepoints that the application has set since, and the application may still roll back to those.
+				// Keep the savepoint that began this imitated transaction. Releasing it
+				// would also release the savepoints that the application has set since,
+				// and the application may still roll back to those.
 				return;
 			}
 			try {
@@ -233,7 +243,8 @@ final class Savepoints {
 
 		private void release() throws SQLException {
 			connection().releaseSavepoint(this.start);
-			// Releasing a savepoint also releases all later ones, so mark the imitated transactions that are nested in this one as released too.
+			// Releasing a savepoint also releases all later ones, so mark the imitated
+			// transactions that are nested in this one as released too.
 			while (this.start != null) {
 				Transaction released = Savepoints.this.open.pop();
 				released.start = null;

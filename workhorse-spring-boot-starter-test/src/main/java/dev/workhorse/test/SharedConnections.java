@@ -23,8 +23,10 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Proxies the application's {@code DataSource}s. While a test runs jobs, the proxies return wrappers around the connection of the test's transaction, so that the jobs run inside that transaction. In a crash test,
- * they also wrap the connections of handlers to detect crash points.
+ * Proxies the application's {@code DataSource}s. While a test runs jobs, the proxies
+ * return wrappers around the connection of the test's transaction, so that the jobs run
+ * inside that transaction. In a crash test, they also wrap the connections of handlers to
+ * detect crash points.
  */
 final class SharedConnections implements BeanPostProcessor {
 
@@ -59,7 +61,9 @@ final class SharedConnections implements BeanPostProcessor {
 
 	private static @Nullable Object callShared(MethodInvocation invocation, Savepoints shared) throws Throwable {
 		String method = invocation.getMethod().getName();
-		// Pose as a SingleConnectionDataSource. Otherwise, Workhorse would record an effect (a step that acts on an external system) on a second database connection, which could not see the test's uncommitted job.
+		// Pose as a SingleConnectionDataSource. Otherwise, Workhorse would record an
+		// effect (a step that acts on an external system) on a second database
+		// connection, which could not see the test's uncommitted job.
 		if (method.equals("isWrapperFor") && SingleConnectionDataSource.class.equals(invocation.getArguments()[0])) {
 			return true;
 		}

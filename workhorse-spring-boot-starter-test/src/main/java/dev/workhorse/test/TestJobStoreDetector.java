@@ -25,7 +25,8 @@ final class TestJobStoreDetector extends AbstractBeansOfTypeDatabaseInitializerD
 	/**
 	 * Order this detector after JPA's, which has the order 0, if
 	 * {@code spring.jpa.defer-datasource-initialization} is set. Spring Boot then makes
-	 * every initializer wait for JPA, so ordering the test's job store before JPA would create a dependency cycle.
+	 * every initializer wait for JPA, so ordering the test's job store before JPA would
+	 * create a dependency cycle.
 	 */
 	@Override
 	public int getOrder() {

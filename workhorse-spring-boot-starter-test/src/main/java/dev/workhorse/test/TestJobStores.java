@@ -76,7 +76,8 @@ final class TestJobStores implements ApplicationListener<ContextRefreshedEvent>,
 		}
 	}
 
-	// Redirect calls of the SQL function emit() to the test schema now, because an ApplicationRunner may call it to publish events before the first test begins.
+	// Redirect calls of the SQL function emit() to the test schema now, because an
+	// ApplicationRunner may call it to publish events before the first test begins.
 	@Override
 	public void onApplicationEvent(ContextRefreshedEvent event) {
 		if (this.single != null) {
@@ -175,7 +176,8 @@ final class TestJobStores implements ApplicationListener<ContextRefreshedEvent>,
 			return this.original.obtain()
 				.all()
 				.stream()
-				.map((store) -> TestJobStores.this.replacements.computeIfAbsent(store.name(), (name) -> redirectToTestSchema(store)))
+				.map((store) -> TestJobStores.this.replacements.computeIfAbsent(store.name(),
+						(name) -> redirectToTestSchema(store)))
 				.toList();
 		}
 

@@ -53,11 +53,14 @@ final class TestTransaction {
 							+ "transaction managers; mark the one that the test uses with @Primary");
 		}
 		new TransactionTemplate(manager).executeWithoutResult(TransactionStatus::flush);
-		// Collect the cases in which a job's transaction behaves differently than on a real worker. Report them only after the jobs have run, so that no handler can catch the AssertionError that a report may throw.
+		// Collect the cases in which a job's transaction behaves differently than on a
+		// real worker. Report them only after the jobs have run, so that no handler can
+		// catch the AssertionError that a report may throw.
 		Set<String> noted = new LinkedHashSet<>();
 		IntSupplier sharing = this.connections.share(work, noted::add);
 		try {
-			return (this.differences.strict()) ? FreshThread.run(sharing) : runWithTransactionSuspended(manager, sharing);
+			return (this.differences.strict()) ? FreshThread.run(sharing)
+					: runWithTransactionSuspended(manager, sharing);
 		}
 		finally {
 			if (JPA_PRESENT) {

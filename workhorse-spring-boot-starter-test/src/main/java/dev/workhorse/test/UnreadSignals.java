@@ -25,7 +25,9 @@ final class UnreadSignals {
 
 	static Optional<String> describe(Workhorse workhorse, UUID jobId) {
 		JobDetails job = workhorse.jobs().find(jobId).orElse(null);
-		// Skip erased jobs (jobs whose data was deleted on request). An erasure also removes the record of which steps read the signals, so all signals would look unread.
+		// Skip erased jobs (jobs whose data was deleted on request). An erasure also
+		// removes the record of which steps read the signals, so all signals would look
+		// unread.
 		if (job == null || job.state() != JobState.SUCCEEDED || job.erasure() != null) {
 			return Optional.empty();
 		}

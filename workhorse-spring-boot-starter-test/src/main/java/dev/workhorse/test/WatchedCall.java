@@ -75,7 +75,9 @@ final class WatchedCall {
 	 */
 	@Nullable Object commit(String what, Work work) throws Throwable {
 		if (this.committing) {
-			// This call is nested in another commit, which happens when one DataSource bean wraps another. The outer connection has already added the crash points for this commit.
+			// This call is nested in another commit, which happens when one DataSource
+			// bean wraps another. The outer connection has already added the crash points
+			// for this commit.
 			return work.run();
 		}
 		Site site = this.sites.current();

@@ -65,7 +65,8 @@ final class WatchedConnection implements InvocationHandler {
 		}
 		Object result = work.run();
 		return (result instanceof Statement statement && Statement.class.isAssignableFrom(method.getReturnType()))
-				? proxy(method.getReturnType(), watch(statement, proxy, sqlVerbOrDefault(arguments, "statement"))) : result;
+				? proxy(method.getReturnType(), watch(statement, proxy, sqlVerbOrDefault(arguments, "statement")))
+				: result;
 	}
 
 	private InvocationHandler watch(Statement statement, Object connection, String prepared) {
@@ -78,7 +79,8 @@ final class WatchedConnection implements InvocationHandler {
 				return work.run();
 			}
 			this.call.requireAlive();
-			return (this.target.getAutoCommit()) ? this.call.commit(sqlVerbOrDefault(arguments, prepared), work) : work.run();
+			return (this.target.getAutoCommit()) ? this.call.commit(sqlVerbOrDefault(arguments, prepared), work)
+					: work.run();
 		};
 	}
 

@@ -6,7 +6,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Reports the cases in which a test runs a job differently than a real worker would.
  *
- * @param configuredAsStrict whether such a case fails any test; otherwise, it fails only a crash test, and is logged in other tests
+ * @param configuredAsStrict whether such a case fails any test; otherwise, it fails only
+ * a crash test, and is logged in other tests
  */
 record WorkerDifferenceReporter(boolean configuredAsStrict) {
 

@@ -21,9 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Validates a group of jobs before any SQL runs: its members, and the callback job that
- * runs after them. If the
- * callback has a key, a digest of the members goes into its options, so that the same key
- * with other members is a conflict.
+ * runs after them. If the callback has a key, a digest of the members goes into its
+ * options, so that the same key with other members is a conflict.
  */
 final class GroupReader {
 
@@ -120,7 +119,8 @@ final class GroupReader {
 	 * with the same key.
 	 */
 	private boolean isDistinct(String name, JobRequest member) {
-		JobRequest earlier = (member.key() != null) ? this.membersByKey.putIfAbsent(member.key().digest(), member) : null;
+		JobRequest earlier = (member.key() != null) ? this.membersByKey.putIfAbsent(member.key().digest(), member)
+				: null;
 		if (earlier != null && earlier.mode() != member.mode()) {
 			throw new InvalidRequestException(name + ".options",
 					"in the mode its key has earlier in the group (%s)".formatted(earlier.mode().label()),

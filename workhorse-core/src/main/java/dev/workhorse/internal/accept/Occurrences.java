@@ -9,9 +9,8 @@ import dev.workhorse.internal.observation.Listeners;
 
 /**
  * Enqueues a job for each occurrence (scheduled run) of a recurring job that is due.
- * These jobs need no key: the
- * caller has locked the recurring job's row, which prevents a second job for the same
- * occurrence.
+ * These jobs need no key: the caller has locked the recurring job's row, which prevents a
+ * second job for the same occurrence.
  */
 public final class Occurrences {
 

@@ -16,8 +16,7 @@ import org.springframework.validation.Validator;
 /**
  * Validates the payload of a signal with the application's validator. A constraint's
  * message goes into the job's timeline, which is shown to operators without masking, only
- * if {@link DeclaredMessages} finds that the
- * message cannot contain payload data.
+ * if {@link DeclaredMessages} finds that the message cannot contain payload data.
  */
 final class AnswerConstraints {
 

@@ -39,8 +39,8 @@ final class DeclaredMessages {
 		try {
 			Object constraint = invokeGetter(error.unwrap(Object.class), "jakarta.validation.ConstraintViolation",
 					"getConstraintDescriptor");
-			Map<?, ?> attributes = (Map<?, ?>) invokeGetter(constraint, "jakarta.validation.metadata.ConstraintDescriptor",
-					"getAttributes");
+			Map<?, ?> attributes = (Map<?, ?>) invokeGetter(constraint,
+					"jakarta.validation.metadata.ConstraintDescriptor", "getAttributes");
 			// Resolve twice, because a message in a bundle may refer to another message.
 			String template = resolve(resolve(String.valueOf(attributes.get("message"))));
 			Set<String> declared = Stream

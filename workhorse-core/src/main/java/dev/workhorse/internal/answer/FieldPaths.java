@@ -32,8 +32,7 @@ final class FieldPaths {
 
 	/**
 	 * Convert a path of JSON member names into the path of a form field. The result ends
-	 * before the first name that the class
-	 * does not declare.
+	 * before the first name that the class does not declare.
 	 */
 	String ofJson(Class<?> type, String path) {
 		return toFieldPath(type, path, PayloadMember::name, false);
@@ -48,7 +47,8 @@ final class FieldPaths {
 		return toFieldPath(type, path, PayloadMember::fieldName, true);
 	}
 
-	private String toFieldPath(Class<?> root, String path, Function<PayloadMember, String> naming, boolean keepsUnknown) {
+	private String toFieldPath(Class<?> root, String path, Function<PayloadMember, String> naming,
+			boolean keepsUnknown) {
 		StringBuilder field = new StringBuilder("payload");
 		ResolvableType type = ResolvableType.forClass(root);
 		Matcher segments = SEGMENT.matcher(path);

@@ -29,10 +29,11 @@ import org.springframework.util.StringUtils;
  */
 final class ScalarSchemas {
 
-	private static final Map<Class<?>, Long> MAX_VALUE_BY_INTEGER_TYPE = Map.of(Byte.class, (long) Byte.MAX_VALUE, Short.class,
-			(long) Short.MAX_VALUE, Integer.class, (long) Integer.MAX_VALUE, Long.class, Long.MAX_VALUE);
+	private static final Map<Class<?>, Long> MAX_VALUE_BY_INTEGER_TYPE = Map.of(Byte.class, (long) Byte.MAX_VALUE,
+			Short.class, (long) Short.MAX_VALUE, Integer.class, (long) Integer.MAX_VALUE, Long.class, Long.MAX_VALUE);
 
-	private static final Set<Class<?>> DECIMAL_TYPES = Set.of(Float.class, Double.class, BigDecimal.class, Number.class);
+	private static final Set<Class<?>> DECIMAL_TYPES = Set.of(Float.class, Double.class, BigDecimal.class,
+			Number.class);
 
 	private static final int MAX_ENUM_CONSTANTS = 300;
 
@@ -121,7 +122,8 @@ final class ScalarSchemas {
 	}
 
 	private static ObjectNode integerSchema(@Nullable Long max) {
-		return (max != null) ? schemaOfType("integer").put("minimum", -max - 1).put("maximum", max) : schemaOfType("integer");
+		return (max != null) ? schemaOfType("integer").put("minimum", -max - 1).put("maximum", max)
+				: schemaOfType("integer");
 	}
 
 	private static ObjectNode stringSchema(TextFormat format) {

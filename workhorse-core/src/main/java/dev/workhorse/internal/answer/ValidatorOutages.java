@@ -16,9 +16,9 @@ final class ValidatorOutages {
 	 * The exception classes that indicate an outage. They are listed by name, because
 	 * some may not be on the class path.
 	 */
-	private static final Set<String> OUTAGE_EXCEPTION_NAMES = Set.of("java.io.InterruptedIOException", "java.lang.InterruptedException",
-			"java.net.SocketException", "java.net.UnknownHostException", "java.net.http.HttpTimeoutException",
-			"java.sql.SQLRecoverableException", "java.sql.SQLTransientException",
+	private static final Set<String> OUTAGE_EXCEPTION_NAMES = Set.of("java.io.InterruptedIOException",
+			"java.lang.InterruptedException", "java.net.SocketException", "java.net.UnknownHostException",
+			"java.net.http.HttpTimeoutException", "java.sql.SQLRecoverableException", "java.sql.SQLTransientException",
 			"java.util.concurrent.TimeoutException", "org.springframework.beans.factory.BeanCreationException",
 			"org.springframework.dao.DataAccessResourceFailureException",
 			"org.springframework.dao.RecoverableDataAccessException",

@@ -57,8 +57,9 @@ record ValueRule(JsonNode schema) {
 			case "number" -> "a number such as 12.50";
 			case "string" -> format().map(TextFormat::expected).orElse("text");
 			case "array" -> "a list";
-			case "object" -> (this.schema.path("properties").isEmpty()) ? "an object" : "an object with the members "
-					+ joinTruncated(", ", this.schema.path("properties").properties().stream().map(ValueRule::describeMember));
+			case "object" -> (this.schema.path("properties").isEmpty()) ? "an object"
+					: "an object with the members " + joinTruncated(", ",
+							this.schema.path("properties").properties().stream().map(ValueRule::describeMember));
 			default -> "a JSON value";
 		};
 	}

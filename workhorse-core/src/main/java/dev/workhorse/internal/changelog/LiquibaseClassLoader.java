@@ -23,7 +23,8 @@ final class LiquibaseClassLoader extends ClassLoader {
 	 * The service file that registers Liquibase's readers of system properties and
 	 * environment variables.
 	 */
-	private static final String CONFIGURATION_PROVIDERS_FILE = SERVICE_FILE_PREFIX + "configuration.ConfigurationValueProvider";
+	private static final String CONFIGURATION_PROVIDERS_FILE = SERVICE_FILE_PREFIX
+			+ "configuration.ConfigurationValueProvider";
 
 	private static final String CORE_CLASS = "liquibase/Liquibase.class";
 

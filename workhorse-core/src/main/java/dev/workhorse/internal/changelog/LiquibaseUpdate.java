@@ -85,7 +85,8 @@ public final class LiquibaseUpdate implements Callable<ChangelogRun> {
 	}
 
 	private void update() throws LiquibaseException {
-		Database database = DatabaseFactory.getInstance().findCorrectDatabaseImplementation(new CommitDeferringConnection());
+		Database database = DatabaseFactory.getInstance()
+			.findCorrectDatabaseImplementation(new CommitDeferringConnection());
 		database.setLiquibaseSchemaName(this.run.tables().schema());
 		database.setDatabaseChangeLogTableName(this.run.tables().log());
 		database.setDatabaseChangeLogLockTableName(this.run.tables().lock());

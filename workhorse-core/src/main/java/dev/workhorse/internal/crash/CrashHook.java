@@ -7,9 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a test simulate a crash in the middle of a handler, when the test runs jobs
- * manually on its own thread. No
- * result of a crashed call is recorded, and its jobs lose their leases. Background
- * workers ignore this hook.
+ * manually on its own thread. No result of a crashed call is recorded, and its jobs lose
+ * their leases. Background workers ignore this hook.
  */
 public abstract class CrashHook {
 

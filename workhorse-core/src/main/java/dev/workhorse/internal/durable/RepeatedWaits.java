@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Detects a handler that sleeps or waits in a loop under the same step name. Only the
  * first call with a name really waits, and later ones return at once, so the loop would
- * spin. Some repeats are legitimate: a retry inside the handler passes its
- * sleeps again, a loop with a new step in each round makes progress, and a handler may
- * ask for the same event wherever it needs the payload.
+ * spin. Some repeats are legitimate: a retry inside the handler passes its sleeps again,
+ * a loop with a new step in each round makes progress, and a handler may ask for the same
+ * event wherever it needs the payload.
  */
 final class RepeatedWaits {
 

@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param type the job type
  * @param depth how many ancestors the job has
  * @param deadLetterId the dead letter whose failure handler this job runs, {@code null}
- * for any
- * other job
+ * for any other job
  * @param resumed whether the attempt continues after a wait
  * @param transactional whether Workhorse runs the handler in a transaction
  * @param inBatch whether the handler is called with a batch of jobs

@@ -58,7 +58,8 @@ public final class HistoryWriter {
 		}
 		Collection<Tally> tallies = this.unstoredTallies.values();
 		this.jdbc.update(ADD_HISTORY,
-				new MapSqlParameterSource("age_ms", Duration.ofNanos(NodeClock.nanos() - this.talliesTakenAt).toMillis())
+				new MapSqlParameterSource("age_ms",
+						Duration.ofNanos(NodeClock.nanos() - this.talliesTakenAt).toMillis())
 					.addValue("types", SqlArrays.text(this.unstoredTallies.keySet()))
 					.addValue("accepted", SqlArrays.of("bigint", tallies, Tally::accepted))
 					.addValue("repeated", SqlArrays.of("bigint", tallies, Tally::repeated))

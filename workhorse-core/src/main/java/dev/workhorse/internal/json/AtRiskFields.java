@@ -74,7 +74,8 @@ final class AtRiskFields {
 		}
 	}
 
-	private void collectReachableClasses(Class<?> type, Set<Class<?>> explored, Map<Field, Set<Class<?>>> classesByField) {
+	private void collectReachableClasses(Class<?> type, Set<Class<?>> explored,
+			Map<Field, Set<Class<?>>> classesByField) {
 		if (!explored.add(type)) {
 			return;
 		}

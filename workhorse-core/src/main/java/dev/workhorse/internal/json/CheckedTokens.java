@@ -134,7 +134,8 @@ final class CheckedTokens implements AutoCloseable {
 		}
 		long digits = (length <= MAX_NUMBER_LENGTH) ? digitsInPlainNotation(this.parser.getText()) : length;
 		if (digits > MAX_DIGITS) {
-			throw invalidAtCurrentPosition("JSON with numbers of at most %,d digits in plain notation".formatted(MAX_DIGITS),
+			throw invalidAtCurrentPosition(
+					"JSON with numbers of at most %,d digits in plain notation".formatted(MAX_DIGITS),
 					"a longer number");
 		}
 		this.bytes += Math.max(0, digits - length);

@@ -24,7 +24,8 @@ public final class MemberOrder {
 	}
 
 	public static boolean isVisibleIn(Type type) {
-		return ORDER_VISIBLE_BY_TYPE.computeIfAbsent(type, (key) -> showsOrder(ResolvableType.forType(key), new HashSet<>()));
+		return ORDER_VISIBLE_BY_TYPE.computeIfAbsent(type,
+				(key) -> showsOrder(ResolvableType.forType(key), new HashSet<>()));
 	}
 
 	private static boolean showsOrder(ResolvableType type, Set<Type> visited) {

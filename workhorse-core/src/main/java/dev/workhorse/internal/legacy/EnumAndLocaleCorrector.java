@@ -62,8 +62,8 @@ public final class EnumAndLocaleCorrector {
 			return read;
 		}
 		Locale locale = Locale.forLanguageTag(text);
-		return (locale.toLanguageTag().equals(text) || LANGUAGE_TAG_WITH_SCRIPT.matcher(text).matches()) ? replace(read, locale)
-				: read;
+		return (locale.toLanguageTag().equals(text) || LANGUAGE_TAG_WITH_SCRIPT.matcher(text).matches())
+				? replace(read, locale) : read;
 	}
 
 	/**

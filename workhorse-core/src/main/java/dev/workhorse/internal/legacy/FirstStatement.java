@@ -26,7 +26,8 @@ import org.springframework.util.ReflectionUtils;
  * begins with an insert and catches the duplicate key error. Rolling back then loses
  * nothing. PostgreSQL cannot report what an aborted transaction has written, so this
  * class proxies the connection until a statement has succeeded. It needs no round trip.
- * If the connection cannot be proxied, {@link #wasOnlyStatementAndFailedOn} returns {@code false}.
+ * If the connection cannot be proxied, {@link #wasOnlyStatementAndFailedOn} returns
+ * {@code false}.
  */
 public final class FirstStatement implements ConnectionHandle {
 
@@ -34,7 +35,8 @@ public final class FirstStatement implements ConnectionHandle {
 	 * The private field through which the proxy is installed. Spring has no API for
 	 * observing the use of a transaction's connection.
 	 */
-	private static final @Nullable Field CONNECTION_HANDLE_FIELD = ReflectionUtils.findField(ConnectionHolder.class, "connectionHandle");
+	private static final @Nullable Field CONNECTION_HANDLE_FIELD = ReflectionUtils.findField(ConnectionHolder.class,
+			"connectionHandle");
 
 	private static final Pattern STATEMENT_SEPARATOR = Pattern.compile(";\\s*\\S");
 

@@ -27,8 +27,9 @@ import dev.workhorse.payload.internal.Jackson2Members;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adapts Jackson 2 so that it passes unknown property names to {@link PropertyNameMatcher}, and
- * unknown enum constants to {@link EnumAndLocaleCorrector}.
+ * Adapts Jackson 2 so that it passes unknown property names to
+ * {@link PropertyNameMatcher}, and unknown enum constants to
+ * {@link EnumAndLocaleCorrector}.
  */
 public final class Jackson2AlternateNameHandler extends DeserializationProblemHandler {
 
@@ -65,8 +66,9 @@ public final class Jackson2AlternateNameHandler extends DeserializationProblemHa
 	}
 
 	/**
-	 * Return a module that renames stored properties with {@link PropertyNameMatcher#respell}, for
-	 * the mapper that reads the JSON a second time.
+	 * Return a module that renames stored properties with
+	 * {@link PropertyNameMatcher#respell}, for the mapper that reads the JSON a second
+	 * time.
 	 */
 	public Module respeller() {
 		return new SimpleModule("workhorse-respeller").setDeserializerModifier(new BeanDeserializerModifier() {

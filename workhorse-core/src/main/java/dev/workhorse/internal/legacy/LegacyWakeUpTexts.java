@@ -18,8 +18,8 @@ public final class LegacyWakeUpTexts {
 	 */
 	private static final String TEXT_IGNORED_BY_OLD_NODES = " ";
 
-	private static final Map<String, String> LEGACY_TEXT_BY_KIND = Map.of("events", "", "echo", TEXT_IGNORED_BY_OLD_NODES, "recall", "  ", "signal",
-			"\t", "change", "\n");
+	private static final Map<String, String> LEGACY_TEXT_BY_KIND = Map.of("events", "", "echo",
+			TEXT_IGNORED_BY_OLD_NODES, "recall", "  ", "signal", "\t", "change", "\n");
 
 	private LegacyWakeUpTexts() {
 	}
@@ -29,7 +29,11 @@ public final class LegacyWakeUpTexts {
 	}
 
 	public static String kindOf(String text) {
-		return LEGACY_TEXT_BY_KIND.keySet().stream().filter((kind) -> textOf(kind).equals(text)).findFirst().orElse("ready");
+		return LEGACY_TEXT_BY_KIND.keySet()
+			.stream()
+			.filter((kind) -> textOf(kind).equals(text))
+			.findFirst()
+			.orElse("ready");
 	}
 
 }

@@ -131,7 +131,8 @@ public final class LinkChecker {
 		}
 
 		private static DependentWithOutcome decided(ResultSet row, DependentOutcome outcome) throws SQLException {
-			return new DependentWithOutcome(row.getObject("id", UUID.class), row.getString("queue"), row.getString("type"), outcome);
+			return new DependentWithOutcome(row.getObject("id", UUID.class), row.getString("queue"),
+					row.getString("type"), outcome);
 		}
 
 	}

@@ -52,7 +52,8 @@ final class DayFields {
 	static @Nullable DayFields ifBothAreSet(Recurrence recurrence) {
 		String cron = recurrence.cron();
 		List<String> fields = (cron != null) ? List.of(cron.strip().split("\\s+")) : List.of();
-		boolean both = fields.size() > DAY_OF_WEEK_INDEX && isSet(fields.get(DAY_OF_MONTH_INDEX)) && isSet(fields.get(DAY_OF_WEEK_INDEX));
+		boolean both = fields.size() > DAY_OF_WEEK_INDEX && isSet(fields.get(DAY_OF_MONTH_INDEX))
+				&& isSet(fields.get(DAY_OF_WEEK_INDEX));
 		return (both) ? new DayFields(recurrence, fields) : null;
 	}
 
@@ -68,8 +69,8 @@ final class DayFields {
 	boolean lookUnintended() {
 		Recurrence ofMonth = dayOfMonthRecurrence();
 		Recurrence ofWeek = Recurrence.cron("0 0 0 * * " + this.fields.get(DAY_OF_WEEK_INDEX));
-		return matchingDays(ofMonth, SAMPLE_MONTHS.get(0)).cardinality() < MAX_DAYS_IN_MONTH
-				&& SAMPLE_MONTHS.stream().anyMatch((month) -> !matchingDays(ofMonth, month).intersects(matchingDays(ofWeek, month)));
+		return matchingDays(ofMonth, SAMPLE_MONTHS.get(0)).cardinality() < MAX_DAYS_IN_MONTH && SAMPLE_MONTHS.stream()
+			.anyMatch((month) -> !matchingDays(ofMonth, month).intersects(matchingDays(ofWeek, month)));
 	}
 
 	/**
@@ -86,7 +87,8 @@ final class DayFields {
 		return ("its cron expression '%s' requires both the day of the month and the day of the week, so it runs next "
 				+ "on %s, %s and %s. Unix cron and JobRunr require only one of them. To run on either day, use two "
 				+ "schedules, '%s' and '%s'%s")
-			.formatted(this.recurrence.cron(), next.get(0), next.get(1), next.get(2), cronWithField(DAY_OF_WEEK_INDEX, "*"),
+			.formatted(this.recurrence.cron(), next.get(0), next.get(1), next.get(2),
+					cronWithField(DAY_OF_WEEK_INDEX, "*"),
 					cronWithField(DAY_OF_MONTH_INDEX, Objects.requireNonNullElse(otherDays, "*")),
 					(otherDays != null) ? "" : ", which both run on a day that matches both");
 	}

@@ -68,10 +68,12 @@ final class ScheduleWarnings {
 	 * once. The schedule's name may identify a person, so it is logged but not stored.
 	 */
 	void checkUnlessRepeated(String name, Recurrence recurrence, boolean zoneChosen) {
-		if (isTiedToUtc(recurrence, zoneChosen) && this.zoneNotices.isFirst((recurrence.cron() != null) ? "cron" : "every")) {
+		if (isTiedToUtc(recurrence, zoneChosen)
+				&& this.zoneNotices.isFirst((recurrence.cron() != null) ? "cron" : "every")) {
 			checkZone(name, recurrence, zoneChosen);
 		}
-		if (DayFields.ifBothAreSet(recurrence) != null && this.checkedCronExpressions.count(String.valueOf(recurrence.cron())) == 0) {
+		if (DayFields.ifBothAreSet(recurrence) != null
+				&& this.checkedCronExpressions.count(String.valueOf(recurrence.cron())) == 0) {
 			checkDays(SetupWarnings.logOnly(PrintableText.of(name)), recurrence);
 		}
 	}

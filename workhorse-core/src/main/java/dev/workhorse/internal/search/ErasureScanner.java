@@ -42,7 +42,9 @@ public final class ErasureScanner {
 		this.scanner.forEachStep(search, JobScanner.Source.ALL, (found) -> {
 			Map<UUID, String> fields = this.scanner.matcher(search, text, WordBounds.EXACT).ownMatches(found);
 			Set<UUID> exact = fields.keySet();
-			exact.stream().filter((id) -> JobMatcher.FIELDS_KEPT_ON_REPLACE.contains(fields.get(id))).forEach(named::add);
+			exact.stream()
+				.filter((id) -> JobMatcher.FIELDS_KEPT_ON_REPLACE.contains(fields.get(id)))
+				.forEach(named::add);
 			selected.accept(List.copyOf(exact));
 			if (exact.size() < found.size()) {
 				unselected.accept(found.stream().filter((id) -> !exact.contains(id)).toList());

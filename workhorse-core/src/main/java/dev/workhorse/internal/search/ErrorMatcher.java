@@ -27,8 +27,8 @@ final class ErrorMatcher {
 			"read-searched-errors.sql");
 
 	/**
-	 * How many of a job's latest errors are searched. The operators' web page shows the same
-	 * number.
+	 * How many of a job's latest errors are searched. The operators' web page shows the
+	 * same number.
 	 */
 	private static final int MAX_ERRORS = 25;
 
@@ -73,7 +73,8 @@ final class ErrorMatcher {
 			}
 		}
 		for (String stack : SqlValues.texts(row, "stacks")) {
-			if (this.text.isIn(CLASS_NAMES_AND_FRAMES.matcher(stack).replaceAll(" ")) && this.searchable.test("error.stack", stack)) {
+			if (this.text.isIn(CLASS_NAMES_AND_FRAMES.matcher(stack).replaceAll(" "))
+					&& this.searchable.test("error.stack", stack)) {
 				return "error.stack";
 			}
 		}

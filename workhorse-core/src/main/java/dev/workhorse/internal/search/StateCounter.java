@@ -40,17 +40,17 @@ final class StateCounter {
 	 * and {@code running}, because a postponed job that is due again is retrying, but is
 	 * not in the pool {@code may-retry}.
 	 */
-	private static final Map<String, Set<String>> LABELS_BY_POOL = Map.of("ready", Set.of("ready", "retrying"), "running",
-			Set.of("running", "ahead", "retrying"), "later", Set.of("scheduled", "waiting"), "behind",
+	private static final Map<String, Set<String>> LABELS_BY_POOL = Map.of("ready", Set.of("ready", "retrying"),
+			"running", Set.of("running", "ahead", "retrying"), "later", Set.of("scheduled", "waiting"), "behind",
 			Set.of("waiting"), "may-retry", Set.of("retrying"), "succeeded", Set.of("succeeded"), "failed",
 			Set.of("failed"), "superseded", Set.of("failed"), "cancelled", Set.of("cancelled"));
 
 	private static final int MAX_JOBS_PER_POOL = 10_000;
 
 	/**
-	 * If more than {@link #MAX_JOBS_PER_POOL} jobs were read from the index of one state, their
-	 * count cannot be exact anyway. Only this many of them are then checked against the
-	 * search.
+	 * If more than {@link #MAX_JOBS_PER_POOL} jobs were read from the index of one state,
+	 * their count cannot be exact anyway. Only this many of them are then checked against
+	 * the search.
 	 */
 	private static final int SAMPLE_SIZE = 1_000;
 

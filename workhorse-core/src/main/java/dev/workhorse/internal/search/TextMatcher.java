@@ -121,15 +121,16 @@ final class TextMatcher {
 	// Reads as many of the unread jobs as one statement may return.
 	private void read(Set<UUID> wanted) {
 		List<UUID> ids = wanted.stream().filter((id) -> !this.matchByReadJob.containsKey(id)).toList();
-		this.bytesRead += this.transaction.execute((session) -> readJobs(session.jdbc(), ids, this.withPayloads, (rows) -> {
-			long total = 0;
-			while (rows.next()) {
-				UUID id = ids.get(rows.getInt("row_no") - 1);
-				this.matchByReadJob.put(id, Optional.ofNullable(this.matcher.match(id, rows)));
-				total = Math.max(total, rows.getLong("total_bytes"));
-			}
-			return total;
-		}));
+		this.bytesRead += this.transaction
+			.execute((session) -> readJobs(session.jdbc(), ids, this.withPayloads, (rows) -> {
+				long total = 0;
+				while (rows.next()) {
+					UUID id = ids.get(rows.getInt("row_no") - 1);
+					this.matchByReadJob.put(id, Optional.ofNullable(this.matcher.match(id, rows)));
+					total = Math.max(total, rows.getLong("total_bytes"));
+				}
+				return total;
+			}));
 	}
 
 	/**

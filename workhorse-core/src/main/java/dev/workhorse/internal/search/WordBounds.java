@@ -89,9 +89,9 @@ enum WordBounds {
 	 * The scripts in which a word need not be followed by a space. Korean (Hangul) uses
 	 * spaces, but is included because it attaches particles directly to a name.
 	 */
-	private static final Set<UnicodeScript> SCRIPTS_WITHOUT_SPACES = EnumSet.of(UnicodeScript.HAN, UnicodeScript.HIRAGANA,
-			UnicodeScript.KATAKANA, UnicodeScript.HANGUL, UnicodeScript.THAI, UnicodeScript.LAO, UnicodeScript.KHMER,
-			UnicodeScript.MYANMAR, UnicodeScript.TIBETAN);
+	private static final Set<UnicodeScript> SCRIPTS_WITHOUT_SPACES = EnumSet.of(UnicodeScript.HAN,
+			UnicodeScript.HIRAGANA, UnicodeScript.KATAKANA, UnicodeScript.HANGUL, UnicodeScript.THAI, UnicodeScript.LAO,
+			UnicodeScript.KHMER, UnicodeScript.MYANMAR, UnicodeScript.TIBETAN);
 
 	abstract boolean enclose(String text, int start, int end);
 

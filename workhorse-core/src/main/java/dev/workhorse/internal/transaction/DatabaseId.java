@@ -22,7 +22,8 @@ public record DatabaseId(String name, long serverStart, boolean standby) {
 			""";
 
 	static DatabaseId of(Connection connection) throws SQLException {
-		try (Statement statement = connection.createStatement(); ResultSet row = statement.executeQuery(IDENTITY_QUERY)) {
+		try (Statement statement = connection.createStatement();
+				ResultSet row = statement.executeQuery(IDENTITY_QUERY)) {
 			row.next();
 			return new DatabaseId(row.getString(1), row.getLong(2), row.getBoolean(3));
 		}

@@ -31,7 +31,8 @@ final class UnreportedTransaction extends Transaction {
 		super(connection);
 		this.outcomeUnknown = outcomeUnknown;
 		this.onlyTransactionOfThread = isOnlyTransaction(connection);
-		this.readOnly = (this.onlyTransactionOfThread) ? TransactionSynchronizationManager.isCurrentTransactionReadOnly()
+		this.readOnly = (this.onlyTransactionOfThread)
+				? TransactionSynchronizationManager.isCurrentTransactionReadOnly()
 				: connection.use(Connection::isReadOnly);
 		this.defaultIsolation = this.onlyTransactionOfThread
 				&& TransactionSynchronizationManager.getCurrentTransactionIsolationLevel() == null;
@@ -101,8 +102,8 @@ final class UnreportedTransaction extends Transaction {
 
 	@Override
 	boolean isConnectionFree() {
-		return this.connection.is(TransactionState.IDLE)
-				|| (this.onlyTransactionOfThread && this.connection.is(TransactionState.OPEN) && !this.connection.hasWrites());
+		return this.connection.is(TransactionState.IDLE) || (this.onlyTransactionOfThread
+				&& this.connection.is(TransactionState.OPEN) && !this.connection.hasWrites());
 	}
 
 	@Override

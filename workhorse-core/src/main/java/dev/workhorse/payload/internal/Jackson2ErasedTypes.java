@@ -43,7 +43,8 @@ public final class Jackson2ErasedTypes extends BeanSerializerModifier {
 		return serializer;
 	}
 
-	private static @Nullable TypeSerializer withPrefixedPropertyName(BeanSerializerBase bean, @Nullable TypeSerializer typeId) {
+	private static @Nullable TypeSerializer withPrefixedPropertyName(BeanSerializerBase bean,
+			@Nullable TypeSerializer typeId) {
 		if (typeId == null || typeId.getTypeInclusion() != JsonTypeInfo.As.PROPERTY) {
 			return typeId;
 		}
@@ -94,7 +95,8 @@ public final class Jackson2ErasedTypes extends BeanSerializerModifier {
 				throws JsonMappingException {
 			JsonSerializer<?> contextual = this.plain.createContextual(context, property);
 			if (isErased(property) && contextual instanceof BeanSerializerBase bean) {
-				return new TypedSerializer(bean, this.type, withPrefixedPropertyName(bean, context.findTypeSerializer(this.type)));
+				return new TypedSerializer(bean, this.type,
+						withPrefixedPropertyName(bean, context.findTypeSerializer(this.type)));
 			}
 			return contextual;
 		}

@@ -70,13 +70,15 @@ public final class Jackson2Members {
 		ValueInstantiator creators = bean.getValueInstantiator();
 		return (bean instanceof BeanDeserializer || bean instanceof BuilderBasedDeserializer)
 				&& bean.getObjectIdReader() == null && !creators.canCreateUsingDelegate()
-				&& (creators.canCreateUsingDefault() || creators.canCreateFromObjectWith()) && !acceptsUnlistedMembers(description);
+				&& (creators.canCreateUsingDefault() || creators.canCreateFromObjectWith())
+				&& !acceptsUnlistedMembers(description);
 	}
 
 	private static boolean acceptsUnlistedMembers(BeanDescription description) {
 		return description.findAnySetterAccessor() != null || description.findProperties().stream().anyMatch((each) -> {
 			AnnotatedMember member = each.getPrimaryMember();
-			return member != null && JacksonMembers.ANNOTATIONS_ALLOWING_UNLISTED_MEMBERS.stream().anyMatch(member::hasAnnotation);
+			return member != null
+					&& JacksonMembers.ANNOTATIONS_ALLOWING_UNLISTED_MEMBERS.stream().anyMatch(member::hasAnnotation);
 		});
 	}
 

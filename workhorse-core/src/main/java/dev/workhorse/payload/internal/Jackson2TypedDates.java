@@ -63,7 +63,8 @@ public final class Jackson2TypedDates extends SimpleModule {
 			if (declared == null || !declared.using().getName().startsWith("com.fasterxml.jackson.datatype.jsr310.")) {
 				return null;
 			}
-			return new ExactDateDeserializer(ClassUtil.createInstance(declared.using(), true), JsonFormat.Value.empty());
+			return new ExactDateDeserializer(ClassUtil.createInstance(declared.using(), true),
+					JsonFormat.Value.empty());
 		}
 
 	}

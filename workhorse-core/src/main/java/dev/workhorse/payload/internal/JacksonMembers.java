@@ -22,8 +22,8 @@ public final class JacksonMembers {
 	/**
 	 * These annotations let an object have members that its deserializer does not list.
 	 */
-	public static final List<Class<? extends Annotation>> ANNOTATIONS_ALLOWING_UNLISTED_MEMBERS = List.of(JsonUnwrapped.class, JsonAnySetter.class,
-			JsonTypeInfo.class);
+	public static final List<Class<? extends Annotation>> ANNOTATIONS_ALLOWING_UNLISTED_MEMBERS = List
+		.of(JsonUnwrapped.class, JsonAnySetter.class, JsonTypeInfo.class);
 
 	/**
 	 * How deeply nested type arguments are resolved. A limit is needed because the bound

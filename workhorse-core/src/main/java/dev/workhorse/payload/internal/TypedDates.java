@@ -102,7 +102,8 @@ public final class TypedDates {
 			// says so.
 			return !zone.getID().equals("GMT") || text.equals("GMT");
 		}
-		return (value instanceof Temporal) ? dayExistsInMonth(text, value, reader) : matchesFormatStrictly(text, format.get());
+		return (value instanceof Temporal) ? dayExistsInMonth(text, value, reader)
+				: matchesFormatStrictly(text, format.get());
 	}
 
 	/**

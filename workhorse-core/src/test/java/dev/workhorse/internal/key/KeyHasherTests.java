@@ -35,7 +35,8 @@ class KeyHasherTests {
 	void hashesNeverChange(KeySpace space, boolean wraps, String pepper, String expected) {
 		byte[] generated = HexFormat.of().parseHex("000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f");
 		byte[] secret = (pepper != null) ? pepper.getBytes(StandardCharsets.UTF_8) : null;
-		HashScheme scheme = (wraps) ? HashScheme.doubleHashForVersion0(generated, secret) : HashScheme.singleHash(generated, secret);
+		HashScheme scheme = (wraps) ? HashScheme.doubleHashForVersion0(generated, secret)
+				: HashScheme.singleHash(generated, secret);
 		KeyDigest digest = new KeyHasher(scheme).digest(space, List.of("billing", "order-7-é"));
 		assertThat(HexFormat.of().formatHex(digest.bytes())).isEqualTo(expected);
 	}

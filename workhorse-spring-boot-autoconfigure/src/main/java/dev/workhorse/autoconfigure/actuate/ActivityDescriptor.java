@@ -14,7 +14,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param from when the first minute began
  * @param total the counts of all queues together
  * @param queues the counts of each queue
- * @param requests the number of requests, by key mode (such as idempotency or debounce) and then by outcome
+ * @param requests the number of requests, by key mode (such as idempotency or debounce)
+ * and then by outcome
  */
 public record ActivityDescriptor(Instant from, JobActivity.Minutes total, Map<String, JobActivity.Minutes> queues,
 		Map<String, Map<String, Long>> requests) implements OperationResponseBody {

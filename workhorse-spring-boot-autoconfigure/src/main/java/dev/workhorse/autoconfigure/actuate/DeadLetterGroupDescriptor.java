@@ -6,7 +6,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A summary of the dead letters that have the same job type and exception class, and can be run again. The error message is masked unless {@code management.endpoint.workhorse.show-values} lets the caller see it.
+ * A summary of the dead letters that have the same job type and exception class, and can
+ * be run again. The error message is masked unless
+ * {@code management.endpoint.workhorse.show-values} lets the caller see it.
  *
  * @param type the job type
  * @param errorType the class of the last exception

@@ -20,7 +20,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param zone the time zone of the cron expression
  * @param overlap whether a run may begin before the previous one has ended
  * @param catchUp whether missed runs are made up for
- * @param declared whether it is declared in code, on a handler, rather than created at run time
+ * @param declared whether it is declared in code, on a handler, rather than created at
+ * run time
  * @param nextTimes the next planned times
  * @param lastJob its last job, absent if there was none
  * @param skipped how many runs were skipped because the previous one was in progress

@@ -9,8 +9,9 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueueCount;
 
 /**
- * Finds the job states in which counting stopped early, because it reached a maximum that applies to all queues together. In these
- * states, any queue may have more jobs than were counted.
+ * Finds the job states in which counting stopped early, because it reached a maximum that
+ * applies to all queues together. In these states, any queue may have more jobs than were
+ * counted.
  */
 public final class CappedStates {
 

@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs the same query in every declared job store, in parallel. Each database gets a few
  * threads of its own, so a database that hangs does not delay the others, and no
- * connection pool is exhausted. A store is not queried again until its previous query has finished.
+ * connection pool is exhausted. A store is not queried again until its previous query has
+ * finished.
  *
  * @param <T> the type of the answers
  */
@@ -40,7 +41,8 @@ public final class StoreSurvey<T> {
 	private static final int THREADS_PER_DATABASE = 3;
 
 	/**
-	 * While a job store's current query takes too long, the result of its previous query is returned instead, but only for this long.
+	 * While a job store's current query takes too long, the result of its previous query
+	 * is returned instead, but only for this long.
 	 */
 	private static final Duration MAX_TIME_TO_REUSE_PREVIOUS_RESULT = Duration.ofMinutes(1);
 
@@ -68,7 +70,8 @@ public final class StoreSurvey<T> {
 	}
 
 	/**
-	 * Run the query in each job store whose last result cannot be reused, and return the results. Stores that fail or have no result yet are left out.
+	 * Run the query in each job store whose last result cannot be reused, and return the
+	 * results. Stores that fail or have no result yet are left out.
 	 * @return the results by store name
 	 */
 	public Map<String, Answer<T>> answers() {
@@ -89,8 +92,8 @@ public final class StoreSurvey<T> {
 		Map<String, StoreQuery<T>> asked = new HashMap<>();
 		for (StoreStatus store : stores) {
 			if (!store.isStarting() && store.problem() == null) {
-				asked.put(store.name(), this.latest.compute(store.name(),
-						(name, before) -> (before == null || isOutdated(before, store)) ? startQuery(store, before) : before));
+				asked.put(store.name(), this.latest.compute(store.name(), (name,
+						before) -> (before == null || isOutdated(before, store)) ? startQuery(store, before) : before));
 			}
 		}
 		return asked;
@@ -122,8 +125,10 @@ public final class StoreSurvey<T> {
 	 * How long to wait for the query in each job store, and how long to reuse its result.
 	 *
 	 * @param maxWait how long to wait for a store's query after starting it
-	 * @param maxAgeWhileIdle how long to reuse the result for a store that has had no work
-	 * @param staleness how old the data may already be when a query returns it; a result is reused only if the store has been idle since that long before the query
+	 * @param maxAgeWhileIdle how long to reuse the result for a store that has had no
+	 * work
+	 * @param staleness how old the data may already be when a query returns it; a result
+	 * is reused only if the store has been idle since that long before the query
 	 */
 	public record Timing(Duration maxWait, Duration maxAgeWhileIdle, Duration staleness) {
 	}
@@ -134,7 +139,8 @@ public final class StoreSurvey<T> {
 	 * @param <T> the type of the value
 	 * @param value what the query returned
 	 * @param at when the query finished
-	 * @param superseded whether this is the result of an earlier query, returned because the store's latest query has not finished in time
+	 * @param superseded whether this is the result of an earlier query, returned because
+	 * the store's latest query has not finished in time
 	 */
 	public record Answer<T>(T value, Instant at, boolean superseded) {
 	}

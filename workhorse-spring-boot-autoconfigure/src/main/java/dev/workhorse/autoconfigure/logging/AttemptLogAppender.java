@@ -54,7 +54,8 @@ final class AttemptLogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
 
 	@Override
 	public <T> T aroundAttempt(JobContext job, Map<String, String> traceContext, Callable<T> proceed) throws Exception {
-		// Check before each attempt that this appender is still attached, because Logback drops all appenders when its
+		// Check before each attempt that this appender is still attached, because Logback
+		// drops all appenders when its
 		// configuration is reloaded.
 		if (!this.root.isAttached(this)) {
 			start();
@@ -71,7 +72,9 @@ final class AttemptLogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
 	}
 
 	/**
-	 * Capture no log lines for a batch handler, because a line cannot be attributed to one job of the batch. Without this override, Workhorse would warn that this interceptor is not applied to batches.
+	 * Capture no log lines for a batch handler, because a line cannot be attributed to
+	 * one job of the batch. Without this override, Workhorse would warn that this
+	 * interceptor is not applied to batches.
 	 */
 	@Override
 	public <T> T aroundBatch(List<JobContext> jobs, List<Map<String, String>> traceContexts, Callable<T> proceed)

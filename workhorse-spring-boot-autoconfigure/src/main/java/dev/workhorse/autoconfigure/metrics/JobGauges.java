@@ -187,7 +187,9 @@ final class JobGauges {
 		updateRecurringJobs(stores);
 	}
 
-	// Updates the gauge of how long recurring jobs have gone without success. It is tagged by job type rather than by the recurring job's name, because one recurring job for each customer would create too many time series.
+	// Updates the gauge of how long recurring jobs have gone without success. It is
+	// tagged by job type rather than by the recurring job's name, because one recurring
+	// job for each customer would create too many time series.
 	private void updateRecurringJobs(List<Count> stores) {
 		Map<Tags, Double> ages = new HashMap<>();
 		for (Count store : stores) {

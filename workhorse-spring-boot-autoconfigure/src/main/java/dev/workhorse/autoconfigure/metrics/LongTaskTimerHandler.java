@@ -10,8 +10,9 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 
 /**
- * Records Micrometer's long task timers for enqueue requests and job attempts. Spring Boot recorded them for
- * all observations up to 4.1, and since 4.2 does so only if a property enables them.
+ * Records Micrometer's long task timers for enqueue requests and job attempts. Spring
+ * Boot recorded them for all observations up to 4.1, and since 4.2 does so only if a
+ * property enables them.
  */
 final class LongTaskTimerHandler implements ObservationHandler<Observation.Context> {
 
@@ -31,7 +32,9 @@ final class LongTaskTimerHandler implements ObservationHandler<Observation.Conte
 
 	@Override
 	public void onStart(Observation.Context context) {
-		// Spring Boot's own meter handler runs before this one, and stores the timers that it starts in the context. Start a long task timer only if that handler has started an ordinary timer but no long task timer.
+		// Spring Boot's own meter handler runs before this one, and stores the timers
+		// that it starts in the context. Start a long task timer only if that handler has
+		// started an ordinary timer but no long task timer.
 		if (context.containsKey(Timer.Sample.class) && !context.containsKey(LongTaskTimer.Sample.class)) {
 			LongTaskTimer timer = this.registry.more()
 				.longTaskTimer(context.getName() + ".active",

@@ -24,8 +24,9 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 
 /**
- * Records the counters and timers for requests (calls that enqueue a job or emit an event) and for job attempts. The core reports a request
- * only after its commit, so a request that was rolled back is not counted.
+ * Records the counters and timers for requests (calls that enqueue a job or emit an
+ * event) and for job attempts. The core reports a request only after its commit, so a
+ * request that was rolled back is not counted.
  */
 final class WorkhorseMetrics implements WorkhorseListener {
 

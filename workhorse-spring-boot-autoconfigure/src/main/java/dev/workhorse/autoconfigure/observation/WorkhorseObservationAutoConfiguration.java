@@ -11,7 +11,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.annotation.Bean;
 
 /**
- * Auto-configuration for Micrometer observations of job attempts, and of the calls that enqueue jobs or emit events.
+ * Auto-configuration for Micrometer observations of job attempts, and of the calls that
+ * enqueue jobs or emit events.
  */
 @AutoConfiguration(after = WorkhorseAutoConfiguration.class,
 		afterName = { "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration",

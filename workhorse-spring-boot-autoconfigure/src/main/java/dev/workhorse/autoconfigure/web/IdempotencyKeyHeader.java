@@ -25,7 +25,8 @@ final class IdempotencyKeyHeader {
 	 * Matches a parameter after the key, such as {@code ;a=1}. The IETF draft defines no
 	 * parameters, and unknown ones must be ignored.
 	 */
-	private static final String PARAMETER = "; *+[a-z*][a-z0-9_.*-]*+(?:=(?:%?\"" + QUOTED_CONTENT + "\"|[!#-+\\--:<-~]++))?+";
+	private static final String PARAMETER = "; *+[a-z*][a-z0-9_.*-]*+(?:=(?:%?\"" + QUOTED_CONTENT
+			+ "\"|[!#-+\\--:<-~]++))?+";
 
 	private static final Pattern QUOTED_KEY = Pattern.compile("\"(" + QUOTED_CONTENT + ")\"(?:" + PARAMETER + ")*+");
 

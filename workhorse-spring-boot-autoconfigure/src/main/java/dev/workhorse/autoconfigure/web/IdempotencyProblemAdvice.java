@@ -55,7 +55,8 @@ final class IdempotencyProblemAdvice {
 			throw ex;
 		}
 		logger.debug("Refused a request with 422: {}", ex.getMessage());
-		// The key was reused with a different request. Log at INFO rather than WARN, because that may be the client's mistake and not the application's.
+		// The key was reused with a different request. Log at INFO rather than WARN,
+		// because that may be the client's mistake and not the application's.
 		if (ex.advice() != null && this.loggedRoutes.add(ex.scope())) {
 			logger.info("Refused a request to {} with 422. {} (logged once for the route)",
 					PrintableText.of(ex.scope()), ex.advice());

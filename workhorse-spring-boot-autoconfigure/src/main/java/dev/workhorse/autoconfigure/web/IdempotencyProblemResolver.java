@@ -15,8 +15,10 @@ import org.springframework.web.servlet.mvc.method.annotation.ExceptionHandlerExc
 import org.springframework.web.servlet.mvc.method.annotation.ServletInvocableHandlerMethod;
 
 /**
- * Lets {@link IdempotencyProblemAdvice} handle an exception that Spring MVC would otherwise pass to a catch-all exception handler of the application. Ordering the advice first is not enough: it would also override the
- * application's specific handlers, and still lose to a catch-all in the controller.
+ * Lets {@link IdempotencyProblemAdvice} handle an exception that Spring MVC would
+ * otherwise pass to a catch-all exception handler of the application. Ordering the advice
+ * first is not enough: it would also override the application's specific handlers, and
+ * still lose to a catch-all in the controller.
  */
 final class IdempotencyProblemResolver extends ExceptionHandlerExceptionResolver {
 

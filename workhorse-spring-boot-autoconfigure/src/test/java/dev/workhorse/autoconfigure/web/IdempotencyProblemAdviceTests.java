@@ -23,7 +23,8 @@ class IdempotencyProblemAdviceTests {
 
 	private static ProblemDetail problemAt(String path) {
 		return new IdempotencyProblemAdvice()
-			.handleUnusableKey(new IdempotencyKeyException(IdempotencyKeyProblem.MISSING), new MockHttpServletRequest("POST", path))
+			.handleUnusableKey(new IdempotencyKeyException(IdempotencyKeyProblem.MISSING),
+					new MockHttpServletRequest("POST", path))
 			.getBody();
 	}
 

@@ -129,7 +129,8 @@ final class LocalServer {
 	}
 
 	/**
-	 * Whether the database was newly created when this server started, rather than kept from an earlier run.
+	 * Whether the database was newly created when this server started, rather than kept
+	 * from an earlier run.
 	 */
 	boolean isNew() {
 		return this.created;

@@ -66,7 +66,9 @@ final class ServerDirectory {
 	}
 
 	/**
-	 * The path of a marker file whose presence means that the data directory is safe to delete. It exists until a development database is fully initialized, and always for a test's database.
+	 * The path of a marker file whose presence means that the data directory is safe to
+	 * delete. It exists until a development database is fully initialized, and always for
+	 * a test's database.
 	 */
 	Path disposable() {
 		return this.path.resolve("disposable");

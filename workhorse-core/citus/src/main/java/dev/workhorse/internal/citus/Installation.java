@@ -15,8 +15,7 @@ import org.springframework.jdbc.core.RowCallbackHandler;
 
 /**
  * Finds and applies the changes that a job store's Citus-distributed schema needs for
- * this release, such as
- * missing functions and triggers. Must run in a transaction.
+ * this release, such as missing functions and triggers. Must run in a transaction.
  */
 final class Installation {
 

@@ -15,8 +15,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Reads the functions that migrations have created in a job store's schema, and finds out
- * which of
- * them call which.
+ * which of them call which.
  */
 final class SchemaFunctions {
 

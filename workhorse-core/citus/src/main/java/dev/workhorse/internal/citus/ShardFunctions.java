@@ -25,7 +25,8 @@ final class ShardFunctions {
 		String header = header(function);
 		int result = header.indexOf("\n RETURNS ");
 		String parameters = this.names.rewriteParameters(header.substring(header.indexOf('('), result));
-		return new GeneratedFunction(this.names.generatedFunctionName(function.name()) + parameters + header.substring(result),
+		return new GeneratedFunction(
+				this.names.generatedFunctionName(function.name()) + parameters + header.substring(result),
 				this.names.rewriteFunctionBody(function.body()));
 	}
 
@@ -36,11 +37,13 @@ final class ShardFunctions {
 	GeneratedFunction adaptTrigger(SchemaFunctions.Stored function) {
 		String source = function.body();
 		if (source.contains(ORIGINAL_SOURCE_START)) {
-			source = source.substring(source.indexOf(ORIGINAL_SOURCE_START) + ORIGINAL_SOURCE_START.length(), source.indexOf(ORIGINAL_SOURCE_END));
+			source = source.substring(source.indexOf(ORIGINAL_SOURCE_START) + ORIGINAL_SOURCE_START.length(),
+					source.indexOf(ORIGINAL_SOURCE_END));
 		}
 		source = source.strip().replaceFirst(";$", "");
-		return new GeneratedFunction(header(function), "begin\nif tg_table_name ~ '_[0-9]+$' then\n"
-				+ this.names.rewriteFunctionBody(source) + ";\nend if;" + ORIGINAL_SOURCE_START + source + ORIGINAL_SOURCE_END);
+		return new GeneratedFunction(header(function),
+				"begin\nif tg_table_name ~ '_[0-9]+$' then\n" + this.names.rewriteFunctionBody(source) + ";\nend if;"
+						+ ORIGINAL_SOURCE_START + source + ORIGINAL_SOURCE_END);
 	}
 
 	private static String header(SchemaFunctions.Stored function) {

@@ -12,10 +12,9 @@ import dev.workhorse.internal.sql.SqlText;
 
 /**
  * Rewrites Workhorse's SQL to run on the Citus data node that holds a job store's shards.
- * Tables become their
- * shards, views become subqueries, and functions that use either become their generated
- * copies. This class does not parse SQL, and relies on every name being qualified with
- * its schema.
+ * Tables become their shards, views become subqueries, and functions that use either
+ * become their generated copies. This class does not parse SQL, and relies on every name
+ * being qualified with its schema.
  */
 final class ShardNames {
 
@@ -51,8 +50,8 @@ final class ShardNames {
 		this.schemaPrefix = SchemaName.inSql(schema) + ".";
 		this.shards = shards;
 		this.views = views;
-		this.copiedFunctions = functions
-			.containingOrCalling(String.join("|", regexForAnyOf(shards.keySet()), regexForAnyOf(views.keySet()), TERMINATE_BACKEND_FUNCTION));
+		this.copiedFunctions = functions.containingOrCalling(String.join("|", regexForAnyOf(shards.keySet()),
+				regexForAnyOf(views.keySet()), TERMINATE_BACKEND_FUNCTION));
 	}
 
 	private String regexForAnyOf(Set<String> relations) {
@@ -73,7 +72,8 @@ final class ShardNames {
 	 * only.
 	 */
 	String rewriteParameters(String parameters) {
-		return parameters.replaceAll(regexForAnyOf(this.shards.keySet()), "anyelement").replace("anyelement[]", "anyarray");
+		return parameters.replaceAll(regexForAnyOf(this.shards.keySet()), "anyelement")
+			.replace("anyelement[]", "anyarray");
 	}
 
 	String inStatement(String sql) {
@@ -81,8 +81,8 @@ final class ShardNames {
 	}
 
 	String rewriteFunctionBody(String body) {
-		return SqlText.rewriteCode(SqlText.withoutComments(body),
-				(code) -> rewrite(code, this.schemaPrefix).replace(TERMINATE_BACKEND_FUNCTION, generatedFunctionName("terminate")));
+		return SqlText.rewriteCode(SqlText.withoutComments(body), (code) -> rewrite(code, this.schemaPrefix)
+			.replace(TERMINATE_BACKEND_FUNCTION, generatedFunctionName("terminate")));
 	}
 
 	private String rewrite(String sql, String writtenPrefix) {

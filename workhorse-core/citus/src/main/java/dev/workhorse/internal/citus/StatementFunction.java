@@ -49,8 +49,8 @@ final class StatementFunction {
 	 * Replacements for type names that the driver reports, but that a function's result
 	 * column cannot have.
 	 */
-	private static final Map<String, String> COLUMN_TYPE_SUBSTITUTES = Map.of("bigserial", "int8", "serial", "int4", "void",
-			"text");
+	private static final Map<String, String> COLUMN_TYPE_SUBSTITUTES = Map.of("bigserial", "int8", "serial", "int4",
+			"void", "text");
 
 	private final SqlStatement statement;
 
@@ -91,7 +91,8 @@ final class StatementFunction {
 		}
 		for (int column = 1; result != null && column <= result.getColumnCount(); column++) {
 			String type = result.getColumnTypeName(column);
-			this.columns.add(new NameAndType(result.getColumnLabel(column), COLUMN_TYPE_SUBSTITUTES.getOrDefault(type, type)));
+			this.columns
+				.add(new NameAndType(result.getColumnLabel(column), COLUMN_TYPE_SUBSTITUTES.getOrDefault(type, type)));
 		}
 		if (this.columns.isEmpty()) {
 			this.columns.add(new NameAndType("nothing", "bool"));
@@ -146,7 +147,8 @@ final class StatementFunction {
 				? "for %s in\n%s\nloop return next; end loop;".formatted(joinOutputColumns((column) -> ""), sql)
 				: sql + ";\nget diagnostics out_0 = row_count; return next;";
 		String settings = WORKER_PATH.matcher(this.statement.path()).find() ? WORKER_PLANNER_SETTINGS : "";
-		return new GeneratedFunction(names.generatedFunctionName(name()) + signature() + " language plpgsql " + settings,
+		return new GeneratedFunction(
+				names.generatedFunctionName(name()) + signature() + " language plpgsql " + settings,
 				"#variable_conflict use_column\nbegin\n" + locks + run + "\nend");
 	}
 

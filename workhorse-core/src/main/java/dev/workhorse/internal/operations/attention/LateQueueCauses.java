@@ -24,7 +24,8 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  */
 final class LateQueueCauses {
 
-	private static final SqlStatement FIND_FIRST_READY = SqlStatement.load(LateQueueCauses.class, "find-first-ready.sql");
+	private static final SqlStatement FIND_FIRST_READY = SqlStatement.load(LateQueueCauses.class,
+			"find-first-ready.sql");
 
 	static final int MAX_QUEUES = 20;
 

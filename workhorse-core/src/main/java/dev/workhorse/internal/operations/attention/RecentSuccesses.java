@@ -73,7 +73,8 @@ final class RecentSuccesses {
 	List<ErrorGroup> newGroupsWithEnoughSuccesses(List<ErrorGroup> groups, int successesForEachJob, Instant now) {
 		Instant since = now.minus(HISTORY_LAG);
 		return groups.stream()
-			.filter((group) -> group.firstAt().isAfter(since) && successesForEachJob * group.jobs() <= MAX_NEIGHBORING_JOBS_SCANNED)
+			.filter((group) -> group.firstAt().isAfter(since)
+					&& successesForEachJob * group.jobs() <= MAX_NEIGHBORING_JOBS_SCANNED)
 			.limit(MAX_NEW_GROUPS)
 			.filter((group) -> hasSuccessesAmongNeighboringJobs(group, successesForEachJob * group.jobs(), since))
 			.toList();

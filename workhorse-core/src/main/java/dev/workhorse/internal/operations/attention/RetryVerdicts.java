@@ -61,12 +61,14 @@ final class RetryVerdicts {
 				(group) -> new ExpectedSuccesses(group.type(), 1, group.firstAt()));
 	}
 
-	private static List<ErrorGroup> findGroupsWithFewSuccesses(RecentSuccesses successes, List<ErrorGroup> groups, Instant now) {
+	private static List<ErrorGroup> findGroupsWithFewSuccesses(RecentSuccesses successes, List<ErrorGroup> groups,
+			Instant now) {
 		List<ErrorGroup> suspect = groups.stream()
 			.filter((group) -> group.jobs() >= MANY_RETRYING_JOBS || failsRepeatedly(group))
 			.toList();
-		List<ErrorGroup> found = new ArrayList<>(successes.withTooFewSuccesses(suspect,
-				(group) -> new ExpectedSuccesses(group.type(), MIN_SUCCESSES_PER_RETRYING_JOB * group.jobs(), group.latestAt())));
+		List<ErrorGroup> found = new ArrayList<>(
+				successes.withTooFewSuccesses(suspect, (group) -> new ExpectedSuccesses(group.type(),
+						MIN_SUCCESSES_PER_RETRYING_JOB * group.jobs(), group.latestAt())));
 		found.removeAll(successes.newGroupsWithEnoughSuccesses(found, MIN_SUCCESSES_PER_RETRYING_JOB, now));
 		return found;
 	}
@@ -80,8 +82,8 @@ final class RetryVerdicts {
 		if (failsRepeatedly(group)) {
 			return Verdict.UNLUCKY;
 		}
-		return (fewSuccesses || group.highestPostponements() >= BlockedReasons.ATTEMPTS_NEEDING_ATTENTION) ? Verdict.POSTPONED
-				: Verdict.NORMAL;
+		return (fewSuccesses || group.highestPostponements() >= BlockedReasons.ATTEMPTS_NEEDING_ATTENTION)
+				? Verdict.POSTPONED : Verdict.NORMAL;
 	}
 
 	private static boolean failsRepeatedly(ErrorGroup group) {

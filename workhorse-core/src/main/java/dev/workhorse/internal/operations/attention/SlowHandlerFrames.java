@@ -39,7 +39,8 @@ final class SlowHandlerFrames {
 	String of(String queue, @Nullable String type) {
 		Map<String, Long> jobs = all().stream()
 			.filter((place) -> place.queue().equals(queue) && (type == null || place.type().equals(type)))
-			.collect(Collectors.groupingBy(StackFrameCount::frames, TreeMap::new, Collectors.summingLong(StackFrameCount::jobs)));
+			.collect(Collectors.groupingBy(StackFrameCount::frames, TreeMap::new,
+					Collectors.summingLong(StackFrameCount::jobs)));
 		String named = jobs.entrySet()
 			.stream()
 			.sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
@@ -52,8 +53,8 @@ final class SlowHandlerFrames {
 	private List<StackFrameCount> all() {
 		if (this.places == null) {
 			this.places = this.transaction.query(FIND_PLACES, new MapSqlParameterSource(),
-					(row, index) -> new StackFrameCount(row.getString("queue"), row.getString("type"), row.getString("place"),
-							row.getLong("jobs")));
+					(row, index) -> new StackFrameCount(row.getString("queue"), row.getString("type"),
+							row.getString("place"), row.getLong("jobs")));
 		}
 		return this.places;
 	}

@@ -46,7 +46,8 @@ public final class KeyQueries {
 
 	private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{12,64}");
 
-	private static final Forecast FREE_KEY_FORECAST = new Forecast(EnqueueOutcome.ACCEPTED.label(), EnqueueOutcome.ACCEPTED.label());
+	private static final Forecast FREE_KEY_FORECAST = new Forecast(EnqueueOutcome.ACCEPTED.label(),
+			EnqueueOutcome.ACCEPTED.label());
 
 	private final CallerTransaction transaction;
 
@@ -91,7 +92,8 @@ public final class KeyQueries {
 			return FREE_KEY_FORECAST;
 		}
 		if (mode == KeyMode.DEBOUNCE) {
-			String answer = (sameMode) ? debounceOutcome(owner) : nonReplaceable(NonReplaceableReason.INCOMPATIBLE_KEY_MODE);
+			String answer = (sameMode) ? debounceOutcome(owner)
+					: nonReplaceable(NonReplaceableReason.INCOMPATIBLE_KEY_MODE);
 			return new Forecast(answer, answer);
 		}
 		if (!sameMode) {

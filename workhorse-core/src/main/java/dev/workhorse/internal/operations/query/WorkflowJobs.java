@@ -83,8 +83,8 @@ final class WorkflowJobs {
 				row.getString("error_type"), SqlValues.excerpt(row, "error_message"));
 	}
 
-	private record DescribedJob(UUID id, String queue, String type, JobState state, Instant createdAt, List<JobHold> holds,
-			@Nullable String errorType, @Nullable String errorMessage) implements WorkflowJob {
+	private record DescribedJob(UUID id, String queue, String type, JobState state, Instant createdAt,
+			List<JobHold> holds, @Nullable String errorType, @Nullable String errorMessage) implements WorkflowJob {
 	}
 
 }

@@ -74,15 +74,18 @@ public final class Redrives {
 			.toList();
 		MapSqlParameterSource values = values(jobIds, requests, audit).addValue("in_bulk", true);
 		return RecoveryLock.run(session, jobIds,
-				(lock) -> createRedriveJobs(session, values).stream().filter(RedriveResult::created).map(RedriveResult::deadLetter).toList());
+				(lock) -> createRedriveJobs(session, values).stream()
+					.filter(RedriveResult::created)
+					.map(RedriveResult::deadLetter)
+					.toList());
 	}
 
 	public Redrive redrive(UUID jobId, String requestId, Audit audit) {
 		EnqueueKey request = new EnqueueKey(SCOPE, Bounds.key("requestId", requestId));
 		KeyDigest digest = this.hasher.digest(KeySpace.REDRIVE, request);
 		MapSqlParameterSource values = values(List.of(jobId), List.of(digest), audit).addValue("in_bulk", false);
-		RedriveResult answer = this.transaction.writeMany("redrive a job",
-				(session) -> RecoveryLock.run(session, List.of(jobId), (lock) -> redriveUntilConclusive(session, jobId, values)));
+		RedriveResult answer = this.transaction.writeMany("redrive a job", (session) -> RecoveryLock.run(session,
+				List.of(jobId), (lock) -> redriveUntilConclusive(session, jobId, values)));
 		UUID job = Objects.requireNonNull(answer.job());
 		if (!jobId.equals(answer.redriveOf())) {
 			throw new EnqueueIdempotencyConflictException(new Conflict(SCOPE, request.preview(), digest.text(),
@@ -149,13 +152,13 @@ public final class Redrives {
 	 * @param newer the job that has replaced the dead letter
 	 * @param obstacle the name of any other precondition that prevents the redrive
 	 */
-	private record RedriveResult(UUID deadLetter, @Nullable UUID job, @Nullable String queue, boolean recurs, UUID redriveOf,
-			boolean wanted, @Nullable UUID newer, @Nullable String obstacle) {
+	private record RedriveResult(UUID deadLetter, @Nullable UUID job, @Nullable String queue, boolean recurs,
+			UUID redriveOf, boolean wanted, @Nullable UUID newer, @Nullable String obstacle) {
 
 		static RedriveResult read(ResultSet row, int index) throws SQLException {
-			return new RedriveResult(JobIds.read(row, index), row.getObject("job_id", UUID.class), row.getString("queue"),
-					row.getBoolean("recurs"), row.getObject("redrive_of", UUID.class), row.getBoolean("wanted"),
-					row.getObject("successor_id", UUID.class), row.getString("obstacle"));
+			return new RedriveResult(JobIds.read(row, index), row.getObject("job_id", UUID.class),
+					row.getString("queue"), row.getBoolean("recurs"), row.getObject("redrive_of", UUID.class),
+					row.getBoolean("wanted"), row.getObject("successor_id", UUID.class), row.getString("obstacle"));
 		}
 
 		boolean created() {

@@ -87,7 +87,8 @@ final class SpanBuilder {
 				// first delay is unknown.
 				this.waits.replaceAll((wait) -> (wait.equals(firstDelay())) ? wait.until(null) : wait);
 			}
-			add((addWaitsUntil(moment.at(), false)) ? queuedOrUnknownKind(moment.at()) : Span.UNKNOWN, null, moment.at());
+			add((addWaitsUntil(moment.at(), false)) ? queuedOrUnknownKind(moment.at()) : Span.UNKNOWN, null,
+					moment.at());
 		}
 		if (present) {
 			leaveLastSpanOpen();

@@ -54,7 +54,8 @@ final class BatchLinger {
 		int maxJobs = Integer.MAX_VALUE;
 		Duration untilNext = SlotClaim.UNTIL_WOKEN;
 		for (HandlerDefinition handler : this.handlersWithLinger) {
-			BatchCandidates ready = BatchCandidates.find(this.jdbc, this.queue, this.allTypesClaimable.types(), handler);
+			BatchCandidates ready = BatchCandidates.find(this.jdbc, this.queue, this.allTypesClaimable.types(),
+					handler);
 			if (ready.cutShort()) {
 				this.skipChecksUntil = NodeClock.nanos() + SKIP_DURING_BACKLOG.toNanos();
 				return this.allTypesClaimable;

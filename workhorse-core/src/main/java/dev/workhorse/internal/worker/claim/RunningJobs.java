@@ -39,7 +39,9 @@ final class RunningJobs {
 
 	void begin(MapSqlParameterSource values) {
 		this.claimSentAt = NodeClock.nanos();
-		values.addValue("running_since", ScanOverlap.text((this.snapshot.exists()) ? this.earliestRunningStart : ScanOverlap.START))
+		values
+			.addValue("running_since",
+					ScanOverlap.text((this.snapshot.exists()) ? this.earliestRunningStart : ScanOverlap.START))
 			.addValue("counted_ms_ago", MARGIN.plusNanos(this.claimSentAt - this.countedAt).toMillis());
 	}
 

@@ -60,7 +60,8 @@ public final class LeaseRecoverer {
 			found = List.of();
 		}
 		Map<Lease, Long> seen = new HashMap<>();
-		found.forEach((expired) -> seen.put(expired.lease(), this.firstSeenExpiredAt.getOrDefault(expired.lease(), now)));
+		found.forEach(
+				(expired) -> seen.put(expired.lease(), this.firstSeenExpiredAt.getOrDefault(expired.lease(), now)));
 		this.firstSeenExpiredAt = seen;
 		// If the job's node is still alive, wait two more heartbeat intervals before
 		// taking the job away. That node cannot renew a lease while another transaction

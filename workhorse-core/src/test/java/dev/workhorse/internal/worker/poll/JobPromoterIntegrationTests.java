@@ -162,8 +162,8 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 		assertThat(this.promotions.hasJobThisNodeHandles("q")).isFalse();
 		assertThat(this.promotions.hasJobThisNodeHandles("q")).isFalse();
 		job("run_at = ?", at(-900));
-		assertThat(Stream.generate(() -> this.promotions.hasJobThisNodeHandles("q")).limit(3)).containsExactly(false, true,
-				true);
+		assertThat(Stream.generate(() -> this.promotions.hasJobThisNodeHandles("q")).limit(3)).containsExactly(false,
+				true, true);
 	}
 
 	@Test

@@ -21,16 +21,25 @@ import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 
 /**
- * A small copy of the application's pool, which supplies connections for operator requests, such as job searches, only while that pool is exhausted. The worker's pool cannot serve this purpose: a slow search would delay heartbeats and the storing of job results, and its planner settings do not suit searches.
+ * A small copy of the application's pool, which supplies connections for operator
+ * requests, such as job searches, only while that pool is exhausted. The worker's pool
+ * cannot serve this purpose: a slow search would delay heartbeats and the storing of job
+ * results, and its planner settings do not suit searches.
  */
 final class ReservePool extends HikariDataSource implements ConnectionReserve {
 
 	private static final Logger logger = LoggerFactory.getLogger(ReservePool.class);
 
-	/** Two connections, so that an operator can still abort jobs through one while a slow job search occupies the other. */
+	/**
+	 * Two connections, so that an operator can still abort jobs through one while a slow
+	 * job search occupies the other.
+	 */
 	private static final int MAX_CONNECTIONS = 2;
 
-	/** How long an unused connection stays open. This is the shortest idle timeout that HikariCP allows. */
+	/**
+	 * How long an unused connection stays open. This is the shortest idle timeout that
+	 * HikariCP allows.
+	 */
 	private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
 	private static final Set<Class<?>> PASS_THROUGH_PROXY_TYPES = Set.of(LazyConnectionDataSourceProxy.class,
@@ -43,9 +52,9 @@ final class ReservePool extends HikariDataSource implements ConnectionReserve {
 	}
 
 	/**
-	 * Create a small spare copy of the application's pool, or return {@code null} if the {@code DataSource} is not a plain HikariCP pool. A
-	 * wrapper or a subclass may set a tenant or a role on each connection, and a copy of
-	 * the pool would bypass that.
+	 * Create a small spare copy of the application's pool, or return {@code null} if the
+	 * {@code DataSource} is not a plain HikariCP pool. A wrapper or a subclass may set a
+	 * tenant or a role on each connection, and a copy of the pool would bypass that.
 	 */
 	static @Nullable ReservePool of(@Nullable DataSource application) {
 		if (application instanceof DelegatingDataSource proxy && PASS_THROUGH_PROXY_TYPES.contains(proxy.getClass())) {
@@ -79,7 +88,8 @@ final class ReservePool extends HikariDataSource implements ConnectionReserve {
 			return getConnection();
 		}
 		catch (SQLException ex) {
-			// This reserve pool could not supply a connection. Return null, so that the caller waits for the application's pool, which may soon have a free one.
+			// This reserve pool could not supply a connection. Return null, so that the
+			// caller waits for the application's pool, which may soon have a free one.
 			logger.debug("Could not take a connection from the reserve", ex);
 			return null;
 		}

@@ -79,7 +79,9 @@ public final class WorkerConnections implements SmartLifecycle, AutoCloseable {
 		return this.running;
 	}
 
-	// Spring stops the beans that depend on this one first, including the worker. This bean therefore uses the lowest phase, which stops last. A higher phase would force those beans to stop earlier than their own phases specify.
+	// Spring stops the beans that depend on this one first, including the worker. This
+	// bean therefore uses the lowest phase, which stops last. A higher phase would force
+	// those beans to stop earlier than their own phases specify.
 	@Override
 	public int getPhase() {
 		return Integer.MIN_VALUE;

@@ -48,7 +48,9 @@ final class DurableEventsShutdown implements ApplicationListener<ContextClosedEv
 		Set<String> neededByDataSources = new HashSet<>();
 		dataSources.forEach((name) -> addWithDependencies(name, neededByDataSources));
 		List<String> singletons = Arrays.asList(beanFactory.getSingletonNames());
-		// Register the event-publishing beans as dependents of the DataSources in reverse order of creation, so that Spring still destroys these beans in its usual order.
+		// Register the event-publishing beans as dependents of the DataSources in reverse
+		// order of creation, so that Spring still destroys these beans in its usual
+		// order.
 		Collections.reverse(singletons);
 		for (String name : singletons) {
 			if (!neededByDataSources.contains(name) && isPublisher(beanFactory.getSingleton(name))) {

@@ -49,7 +49,10 @@ final class EventKeys {
 	}
 
 	/**
-	 * Create the first enqueue request to try for an event. The event's idempotency key normally goes into the listener's scope (key namespace). If an earlier event has put the same key into the separate scope for this event class, use that scope instead, because the key there expires later.
+	 * Create the first enqueue request to try for an event. The event's idempotency key
+	 * normally goes into the listener's scope (key namespace). If an earlier event has
+	 * put the same key into the separate scope for this event class, use that scope
+	 * instead, because the key there expires later.
 	 */
 	EnqueueRequest request(DurableListener listener, Object event) {
 		String key = (listener.polymorphic()) ? PayloadType.of(event.getClass()).key(event) : null;
@@ -63,7 +66,9 @@ final class EventKeys {
 	}
 
 	/**
-	 * Create the enqueue request to try next, after the event's idempotency key turned out to be in use in the listener's scope (key namespace). The new request uses the separate scope for the event's class.
+	 * Create the enqueue request to try next, after the event's idempotency key turned
+	 * out to be in use in the listener's scope (key namespace). The new request uses the
+	 * separate scope for the event's class.
 	 * @return the request, or {@code null} if an earlier event of the same class already
 	 * has the key
 	 */
@@ -99,7 +104,8 @@ final class EventKeys {
 	}
 
 	private static String classScope(DurableListener listener, Object event) {
-		// Hash the job type and the event's class name, because together they may exceed the maximum length of a key's scope name.
+		// Hash the job type and the event's class name, because together they may exceed
+		// the maximum length of a key's scope name.
 		String names = listener.jobType() + "/" + event.getClass().getName();
 		return event.getClass().getSimpleName() + "/" + UUID.nameUUIDFromBytes(names.getBytes(StandardCharsets.UTF_8));
 	}

@@ -37,10 +37,13 @@ final class BoundedValidation {
 	}
 
 	/**
-	 * Return a validator that builds real messages only for the first 100 violations, and numbered placeholder messages for the rest. Use it to validate a single value, and pass it a {@link PayloadErrors}, which recognizes those placeholders.
+	 * Return a validator that builds real messages only for the first 100 violations, and
+	 * numbered placeholder messages for the rest. Use it to validate a single value, and
+	 * pass it a {@link PayloadErrors}, which recognizes those placeholders.
 	 */
 	static Validator of(Validator validator) {
-		// The supports() call detects a missing Bean Validation provider: without one, OptionalValidatorFactoryBean returns false for every class.
+		// The supports() call detects a missing Bean Validation provider: without one,
+		// OptionalValidatorFactoryBean returns false for every class.
 		if (!SUPPORTED_VALIDATORS.contains(validator.getClass().getName()) || !validator.supports(Object.class)) {
 			return validator;
 		}

@@ -31,8 +31,9 @@ final class FailureHandlerMethods {
 		rejectIf(handler.takesBatch() || handler.takes(EventMetadata.class) || handler.takes(Occurrence.class),
 				handler + " takes job items, EventMetadata or an Occurrence, which a failure job does not have",
 				"take only the payload of one job, a JobFailure and a JobContext");
-		rejectIf(MergedAnnotations.from(method).stream(JobHandler.class).count() > 1
-				|| !AnnotatedElementUtils.findMergedRepeatableAnnotations(method, Recurring.class).isEmpty(),
+		rejectIf(
+				MergedAnnotations.from(method).stream(JobHandler.class).count() > 1
+						|| !AnnotatedElementUtils.findMergedRepeatableAnnotations(method, Recurring.class).isEmpty(),
 				handler + " is also annotated as a handler, listener or recurring job",
 				"give the failure handler a method of its own");
 	}

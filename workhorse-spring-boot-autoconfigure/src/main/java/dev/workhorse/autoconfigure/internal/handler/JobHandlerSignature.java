@@ -90,8 +90,9 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 
 	private static void checkInvocableAsHandler(Method method, String description) {
 		rejectIf(Modifier.isStatic(method.getModifiers()), description + " is static", "make it an instance method");
-		rejectIf(KotlinDetector.isSuspendingFunction(method)
-				&& !ClassUtils.isPresent(COROUTINES, JobHandlerSignature.class.getClassLoader()),
+		rejectIf(
+				KotlinDetector.isSuspendingFunction(method)
+						&& !ClassUtils.isPresent(COROUTINES, JobHandlerSignature.class.getClassLoader()),
 				description + " is a suspending function, but Kotlin's coroutines library is missing",
 				"add the dependency org.jetbrains.kotlinx:kotlinx-coroutines-reactor");
 		Class<?> returned = KotlinFunctions.valueType(method);

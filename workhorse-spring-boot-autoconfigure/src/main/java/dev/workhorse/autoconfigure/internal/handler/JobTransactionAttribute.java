@@ -27,7 +27,9 @@ final class JobTransactionAttribute extends DelegatingTransactionAttribute {
 	private final long cancellationsSeenBefore;
 
 	/**
-	 * Whether an AOP around advice encloses the handler's transaction. Such advice may catch the handler's checked exception and run fallback code, which may rely on Spring having committed the transaction.
+	 * Whether an AOP around advice encloses the handler's transaction. Such advice may
+	 * catch the handler's checked exception and run fallback code, which may rely on
+	 * Spring having committed the transaction.
 	 */
 	private final boolean mayHaveFallback;
 
@@ -50,7 +52,10 @@ final class JobTransactionAttribute extends DelegatingTransactionAttribute {
 			return this.call.isStopped()
 					|| (!this.mayHaveFallback && !declares(ex) && this.call.mayRollBackForFailedStep(ex));
 		}
-		// This transactional method is not the handler, but a service that the handler calls. The handler may catch its exception and rely on its commit. So roll back only if Workhorse has stopped the job in a way that may have cut this method short, such as by an interrupt.
+		// This transactional method is not the handler, but a service that the handler
+		// calls. The handler may catch its exception and rely on its commit. So roll back
+		// only if Workhorse has stopped the job in a way that may have cut this method
+		// short, such as by an interrupt.
 		return this.call.wasCodeCutShortByStopSince(this.cancellationsSeenBefore);
 	}
 

@@ -52,9 +52,10 @@ record PayloadValidation(Validator validator, Object[] hints) {
 				(type) -> type == payload.getClass() || this.validator.supports(type), this::validate);
 		if (violations.count() > 0) {
 			int more = violations.count() - violations.listed().size();
-			throw new PermanentFailureException("The payload is not valid: "
-					+ violations.listed().stream().map(PayloadValidation::describeViolation).collect(Collectors.joining("; "))
-					+ ((more > 0) ? "; and " + more + " more" : ""));
+			throw new PermanentFailureException("The payload is not valid: " + violations.listed()
+				.stream()
+				.map(PayloadValidation::describeViolation)
+				.collect(Collectors.joining("; ")) + ((more > 0) ? "; and " + more + " more" : ""));
 		}
 	}
 

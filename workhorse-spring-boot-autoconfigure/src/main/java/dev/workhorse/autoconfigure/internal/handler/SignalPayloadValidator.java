@@ -11,10 +11,11 @@ import org.springframework.validation.Errors;
 import org.springframework.validation.Validator;
 
 /**
- * Validates the payloads of signals that people send to waiting jobs, such as an approval, with the application's validator. If
- * that validator is missing or does not support the class, as in a test slice, the Bean
- * Validation provider on the class path is used. Both are looked up on first use, because
- * they may depend on beans that enqueue jobs.
+ * Validates the payloads of signals that people send to waiting jobs, such as an
+ * approval, with the application's validator. If that validator is missing or does not
+ * support the class, as in a test slice, the Bean Validation provider on the class path
+ * is used. Both are looked up on first use, because they may depend on beans that enqueue
+ * jobs.
  */
 public final class SignalPayloadValidator implements Validator {
 

@@ -83,12 +83,16 @@ final class AdviceBytecodeAnalyzer extends ClassVisitor {
 		AdviceBytecodeAnalyzer code = new AdviceBytecodeAnalyzer(interceptor, declaringClass.replace('.', '/'));
 		// A lambda's class does not reveal which lambda of the declaring class it is, so
 		// check all interceptor lambdas of that class.
-		return (ClassUtils.isLambdaClass(interceptor)) ? code.joinPointUseInCalls(code.interceptorLambdas, Set.of()) == JoinPointUse.PASSES
+		return (ClassUtils.isLambdaClass(interceptor))
+				? code.joinPointUseInCalls(code.interceptorLambdas, Set.of()) == JoinPointUse.PASSES
 				: code.letsWaitsPassIn(INVOKE);
 	}
 
 	private boolean letsWaitsPassIn(String method) {
-		// A class is plain if it calls proceed() itself, hands the join point to no other class or callback, and catches neither Throwable nor Error. For compatibility with earlier releases, this check ignores every catch in a method that has a try-with-resources.
+		// A class is plain if it calls proceed() itself, hands the join point to no other
+		// class or callback, and catches neither Throwable nor Error. For compatibility
+		// with earlier releases, this check ignores every catch in a method that has a
+		// try-with-resources.
 		boolean classIsPlain = anyMethodMatches((body) -> body.proceeds) && !anyMethodMatches(
 				(body) -> body.passesJoinPointElsewhere() || (body.catchesErrors() && !body.triesWithResources));
 		return classIsPlain || anyMethodMatches((body) -> body.usesSuspendExecution)
@@ -104,7 +108,8 @@ final class AdviceBytecodeAnalyzer extends ClassVisitor {
 		for (Call call : calls) {
 			Set<Call> path = new HashSet<>(callers);
 			if (path.add(call)) {
-				JoinPointUse inCall = new AdviceBytecodeAnalyzer(this.advice, call.owner()).joinPointUseInMethod(call.method(), path);
+				JoinPointUse inCall = new AdviceBytecodeAnalyzer(this.advice, call.owner())
+					.joinPointUseInMethod(call.method(), path);
 				use = use.or((call.isCallback()) ? inCall.caught() : inCall);
 			}
 		}
@@ -112,7 +117,9 @@ final class AdviceBytecodeAnalyzer extends ClassVisitor {
 	}
 
 	private JoinPointUse joinPointUseInMethod(String method, Set<Call> path) {
-		// An object that receives the join point in its constructor may be a callback. Assume that any of its methods is called, and that the unknown caller may catch the SuspendExecution that proceed() throws.
+		// An object that receives the join point in its constructor may be a callback.
+		// Assume that any of its methods is called, and that the unknown caller may catch
+		// the SuspendExecution that proceed() throws.
 		if (method.startsWith("<init>")) {
 			return this.methods.values()
 				.stream()
@@ -127,7 +134,9 @@ final class AdviceBytecodeAnalyzer extends ClassVisitor {
 		if (this.superName != null) {
 			return new AdviceBytecodeAnalyzer(this.advice, this.superName).joinPointUseInMethod(method, path);
 		}
-		// The bytecode of the method that receives the join point is not available. If the method returns Object, assume that it calls proceed(), and that it may catch errors.
+		// The bytecode of the method that receives the join point is not available. If
+		// the method returns Object, assume that it calls proceed(), and that it may
+		// catch errors.
 		return (method.endsWith(")Ljava/lang/Object;")) ? JoinPointUse.MAY_CATCH : JoinPointUse.ONLY_READS;
 	}
 
@@ -144,7 +153,8 @@ final class AdviceBytecodeAnalyzer extends ClassVisitor {
 
 	/**
 	 * How code uses a join point: it only reads it, proceeds and lets errors pass, or
-	 * proceeds and may catch errors. When code uses it in several ways, the constant that is declared last here applies.
+	 * proceeds and may catch errors. When code uses it in several ways, the constant that
+	 * is declared last here applies.
 	 */
 	private enum JoinPointUse {
 
@@ -176,7 +186,10 @@ final class AdviceBytecodeAnalyzer extends ClassVisitor {
 		private boolean triesWithResources;
 
 		/**
-		 * If the last visited instruction called {@code addSuppressed} or {@code closeFinally}, the number of catch blocks that the compiler generates around such a call to close a resource; otherwise 0. It is added to {@code generatedCatches} only if the next instruction is a throw.
+		 * If the last visited instruction called {@code addSuppressed} or
+		 * {@code closeFinally}, the number of catch blocks that the compiler generates
+		 * around such a call to close a resource; otherwise 0. It is added to
+		 * {@code generatedCatches} only if the next instruction is a throw.
 		 */
 		private int generatedCatchesOfLastCall;
 
@@ -187,7 +200,8 @@ final class AdviceBytecodeAnalyzer extends ClassVisitor {
 		}
 
 		JoinPointUse use(Set<Call> path) {
-			JoinPointUse use = joinPointUseInCalls(this.calls, path).or((this.proceeds) ? JoinPointUse.PASSES : JoinPointUse.ONLY_READS);
+			JoinPointUse use = joinPointUseInCalls(this.calls, path)
+				.or((this.proceeds) ? JoinPointUse.PASSES : JoinPointUse.ONLY_READS);
 			return (catchesErrors() && !this.usesSuspendExecution) ? use.caught() : use;
 		}
 

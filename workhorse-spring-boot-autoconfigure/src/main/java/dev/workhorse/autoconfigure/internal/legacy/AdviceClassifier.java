@@ -16,10 +16,10 @@ import org.springframework.cache.interceptor.AbstractCacheInvoker;
 import org.springframework.util.ClassUtils;
 
 /**
- * Guesses whether an AOP advice should see a handler's suspension (for a sleep or a signal, for example) as a thrown
- * {@link SuspendExecution} or as a normal return, for applications that have not set
- * {@code workhorse.advice.hide-waits-from}. The error is thrown only through advice that
- * does not seem to treat it as a failure.
+ * Guesses whether an AOP advice should see a handler's suspension (for a sleep or a
+ * signal, for example) as a thrown {@link SuspendExecution} or as a normal return, for
+ * applications that have not set {@code workhorse.advice.hide-waits-from}. The error is
+ * thrown only through advice that does not seem to treat it as a failure.
  */
 public final class AdviceClassifier {
 
@@ -36,7 +36,8 @@ public final class AdviceClassifier {
 				: advice.getClass();
 		return this.letsWaitsPassCache.computeIfAbsent(code, (key) -> {
 			boolean passes = (advice instanceof AbstractAspectJAdvice aspect)
-					? aspect instanceof AspectJAroundAdvice && AdviceBytecodeAnalyzer.letsWaitsPass(aspect.getAspectJAdviceMethod())
+					? aspect instanceof AspectJAroundAdvice
+							&& AdviceBytecodeAnalyzer.letsWaitsPass(aspect.getAspectJAdviceMethod())
 					: AdviceBytecodeAnalyzer.letsWaitsPass(ClassUtils.getUserClass(advice), name);
 			logger.info("Guessed that the advice {} should see a handler's wait as {}. To decide this yourself, set "
 					+ "workhorse.advice.hide-waits-from", name, (passes) ? "SuspendExecution" : "a return");

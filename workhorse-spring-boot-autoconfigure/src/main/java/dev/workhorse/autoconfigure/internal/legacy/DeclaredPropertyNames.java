@@ -79,7 +79,9 @@ final class DeclaredPropertyNames {
 			boolean map = Map.class.isAssignableFrom(type.toClass());
 			Map<String, ResolvableType> declared = of(JacksonMembers.resolve(type));
 			for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
-				// Do not report a JSON property with a null or blank value as undeclared. A mapper may be able to read the property, and still omit it when it serializes the object, because it is empty.
+				// Do not report a JSON property with a null or blank value as undeclared.
+				// A mapper may be able to read the property, and still omit it when it
+				// serializes the object, because it is empty.
 				boolean empty = parser.nextToken() == JsonToken.VALUE_NULL
 						|| (declared.isEmpty() && parser.getText().isBlank());
 				if (!map && !empty && !declared.containsKey(name)) {

@@ -35,8 +35,10 @@ import tools.jackson.databind.util.TokenBuffer;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Lets Jackson 3 read JSON in which Jackson 2 has written property names or enum constants differently than Jackson 3 expects them. Unknown property names are
- * passed to {@link PropertyNameMatcher}, and unknown enum constants to {@link EnumAndLocaleCorrector}.
+ * Lets Jackson 3 read JSON in which Jackson 2 has written property names or enum
+ * constants differently than Jackson 3 expects them. Unknown property names are passed to
+ * {@link PropertyNameMatcher}, and unknown enum constants to
+ * {@link EnumAndLocaleCorrector}.
  */
 public final class Jackson3AlternateNameHandler extends DeserializationProblemHandler {
 
@@ -60,7 +62,9 @@ public final class Jackson3AlternateNameHandler extends DeserializationProblemHa
 				@Override
 				public BeanDeserializerBuilder updateBuilder(DeserializationConfig config,
 						BeanDescription.Supplier bean, BeanDeserializerBuilder builder) {
-					// Make Jackson report unknown properties instead of skipping them, but only if that cannot fail the read. A DeserializationProblemHandler of the application could reject them.
+					// Make Jackson report unknown properties instead of skipping them,
+					// but only if that cannot fail the read. A
+					// DeserializationProblemHandler of the application could reject them.
 					if (!config.isEnabled(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
 							&& config.getProblemHandlers().next() == null) {
 						builder.setIgnoreUnknownProperties(false);

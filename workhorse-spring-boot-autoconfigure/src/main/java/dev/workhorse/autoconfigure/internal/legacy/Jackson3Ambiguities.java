@@ -76,7 +76,10 @@ public final class Jackson3Ambiguities {
 	}
 
 	/**
-	 * Whether a class has a collection or map field that belongs to no JSON property. A getter may expose such a field under another name, and Jackson 3 would then leave it empty. Without such a field, a getter that has no matching field returns a computed value, so no data is lost.
+	 * Whether a class has a collection or map field that belongs to no JSON property. A
+	 * getter may expose such a field under another name, and Jackson 3 would then leave
+	 * it empty. Without such a field, a getter that has no matching field returns a
+	 * computed value, so no data is lost.
 	 */
 	private static boolean hasUnmappedContainerField(BeanDescription bean) {
 		Set<String> names = new HashSet<>(bean.getIgnoredPropertyNames());

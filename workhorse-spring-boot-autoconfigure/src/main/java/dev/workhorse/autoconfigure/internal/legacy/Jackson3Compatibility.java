@@ -42,8 +42,8 @@ public final class Jackson3Compatibility extends ValueDeserializerModifier {
 	@Override
 	public ValueDeserializer<?> modifyEnumDeserializer(DeserializationConfig config, JavaType type,
 			BeanDescription.Supplier bean, ValueDeserializer<?> deserializer) {
-		return (deserializer instanceof EnumDeserializer) ? new ValueReader(deserializer, enumConstantRule(config, type))
-				: deserializer;
+		return (deserializer instanceof EnumDeserializer)
+				? new ValueReader(deserializer, enumConstantRule(config, type)) : deserializer;
 	}
 
 	@Override

@@ -74,7 +74,8 @@ public final class Jackson3FinalFields extends ValueDeserializerModifier {
 		return builder;
 	}
 
-	private @Nullable Object chooseFieldValue(SettableBeanProperty property, @Nullable Object initial, @Nullable Object stored) {
+	private @Nullable Object chooseFieldValue(SettableBeanProperty property, @Nullable Object initial,
+			@Nullable Object stored) {
 		if (ObjectUtils.isEmpty(initial) == ObjectUtils.isEmpty(stored)
 				&& serializesToStoredValue(initial, stored, property.getType())) {
 			return (isEmptyAndImmutable(initial)) ? stored : initial;
@@ -95,14 +96,18 @@ public final class Jackson3FinalFields extends ValueDeserializerModifier {
 	}
 
 	private boolean serializesToStoredValue(@Nullable Object initial, @Nullable Object stored, JavaType type) {
-		// Return false, so that the stored value replaces the field's initial value, in two cases where equal JSON proves nothing: an application class may deserialize properties that it does not serialize, and a date or time may have been initialized to the current time.
+		// Return false, so that the stored value replaces the field's initial value, in
+		// two cases where equal JSON proves nothing: an application class may deserialize
+		// properties that it does not serialize, and a date or time may have been
+		// initialized to the current time.
 		if (initial instanceof Date || initial instanceof Calendar || initial instanceof Temporal
 				|| (!type.isContainerType() && !type.isRecordType() && !type.isEnumType()
 						&& !type.getRawClass().getPackageName().startsWith("java."))) {
 			return false;
 		}
 		try {
-			Object reread = this.finalFieldSettingMapper.readValue(this.finalFieldSettingMapper.writeValueAsString(initial), type);
+			Object reread = this.finalFieldSettingMapper
+				.readValue(this.finalFieldSettingMapper.writeValueAsString(initial), type);
 			return tree(reread).equals(Jackson3FinalFields::compare, tree(stored));
 		}
 		catch (RuntimeException ex) {

@@ -62,7 +62,9 @@ final class JsonShape {
 		}
 	}
 
-	// Records the name of a JSON property, unless its value is an empty array. An empty array does not show that the mapper knows the property: it also writes one for a list that it failed to fill.
+	// Records the name of a JSON property, unless its value is an empty array. An empty
+	// array does not show that the mapper knows the property: it also writes one for a
+	// list that it failed to fill.
 	private void noteName(JsonParser parser, JsonToken token) {
 		if (token.isScalarValue() || token == JsonToken.END_OBJECT) {
 			JsonStreamContext owner = parser.getParsingContext();
@@ -75,7 +77,9 @@ final class JsonShape {
 		}
 	}
 
-	// Counts a string value. Blank strings go into a separate total, so that they are never reported as missing: many applications read them as null, which loses no data.
+	// Counts a string value. Blank strings go into a separate total, so that they are
+	// never reported as missing: many applications read them as null, which loses no
+	// data.
 	private void countText(long path, String text) {
 		if (text.isBlank()) {
 			this.blankStringCount++;

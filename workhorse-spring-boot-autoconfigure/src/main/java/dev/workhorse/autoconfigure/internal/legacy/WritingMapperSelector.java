@@ -27,7 +27,9 @@ import org.springframework.context.SmartLifecycle;
  * earlier releases wrote with Jackson 3 on Spring Boot 4, and with Jackson 2 on Spring
  * Boot 3.5. Nodes of those releases, event filters and handlers that take a map
  * understand only one of the two forms, so this class keeps the mapper that wrote the
- * latest stored jobs. If the two mappers name properties differently, that mapper is recognized by the stored property names alone. The values prove nothing, because a caller can put any value into a map.
+ * latest stored jobs. If the two mappers name properties differently, that mapper is
+ * recognized by the stored property names alone. The values prove nothing, because a
+ * caller can put any value into a map.
  */
 public final class WritingMapperSelector implements SmartLifecycle {
 
@@ -40,7 +42,8 @@ public final class WritingMapperSelector implements SmartLifecycle {
 	private static final int MAX_JOBS = 1_000;
 
 	/**
-	 * The codec for which this class chooses whether Jackson 2 or Jackson 3 writes JSON, or {@code null} if the application does not need that choice.
+	 * The codec for which this class chooses whether Jackson 2 or Jackson 3 writes JSON,
+	 * or {@code null} if the application does not need that choice.
 	 */
 	private final @Nullable TwoMappersCodec codec;
 
@@ -108,7 +111,9 @@ public final class WritingMapperSelector implements SmartLifecycle {
 			}
 		}
 		catch (RuntimeException ex) {
-			// Failing to read the latest jobs is not an error: the schema may not exist yet, or the job store may be usable only on a thread that has selected a tenant.
+			// Failing to read the latest jobs is not an error: the schema may not exist
+			// yet, or the job store may be usable only on a thread that has selected a
+			// tenant.
 			logger.debug("Could not read the latest jobs", ex);
 		}
 		return new Evidence(null, hasUnhandledType);

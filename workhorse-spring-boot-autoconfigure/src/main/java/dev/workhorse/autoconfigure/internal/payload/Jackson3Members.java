@@ -57,13 +57,15 @@ final class Jackson3Members {
 		ValueInstantiator creators = bean.getValueInstantiator();
 		return (bean instanceof BeanDeserializer || bean instanceof BuilderBasedDeserializer)
 				&& !creators.canCreateUsingDelegate()
-				&& (creators.canCreateUsingDefault() || creators.canCreateFromObjectWith()) && !acceptsUndeclaredProperties(description);
+				&& (creators.canCreateUsingDefault() || creators.canCreateFromObjectWith())
+				&& !acceptsUndeclaredProperties(description);
 	}
 
 	private static boolean acceptsUndeclaredProperties(BeanDescription description) {
 		return description.findAnySetterAccessor() != null || description.findProperties().stream().anyMatch((each) -> {
 			AnnotatedMember member = each.getPrimaryMember();
-			return member != null && JacksonMembers.ANNOTATIONS_ALLOWING_UNLISTED_MEMBERS.stream().anyMatch(member::hasAnnotation);
+			return member != null
+					&& JacksonMembers.ANNOTATIONS_ALLOWING_UNLISTED_MEMBERS.stream().anyMatch(member::hasAnnotation);
 		});
 	}
 

@@ -63,7 +63,9 @@ public final class TimeText {
 		if (iso.matches(".*T[\\d:.]+")) {
 			return LocalDateTime.parse(iso).atZone(zone).toInstant();
 		}
-		// Use Instant.parse for 24:00:00 and leap seconds, which only it accepts. Use OffsetDateTime.parse otherwise, because it also accepts shortened forms, such as a time without seconds.
+		// Use Instant.parse for 24:00:00 and leap seconds, which only it accepts. Use
+		// OffsetDateTime.parse otherwise, because it also accepts shortened forms, such
+		// as a time without seconds.
 		return (iso.matches(".*T(24|23:59:60).*")) ? Instant.parse(iso) : OffsetDateTime.parse(iso).toInstant();
 	}
 

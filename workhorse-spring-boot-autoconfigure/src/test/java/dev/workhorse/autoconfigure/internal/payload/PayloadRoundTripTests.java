@@ -242,7 +242,8 @@ class PayloadRoundTripTests {
 	}
 
 	private boolean matchesInUtc(Object payload, String stored) {
-		return OffsetTimes.matchesWithTimesInUtc(new JsonEquivalence(this.codec), payload, this.codec.write(payload), stored);
+		return OffsetTimes.matchesWithTimesInUtc(new JsonEquivalence(this.codec), payload, this.codec.write(payload),
+				stored);
 	}
 
 	@Test

@@ -26,7 +26,10 @@ import org.springframework.util.StringUtils;
  */
 public final class PageRequestHandler {
 
-	/** The path at which the operator page requests the digest (shortened hash) of an idempotency key or other job key. */
+	/**
+	 * The path at which the operator page requests the digest (shortened hash) of an
+	 * idempotency key or other job key.
+	 */
 	public static final String DIGEST = "digest";
 
 	/**
@@ -42,8 +45,8 @@ public final class PageRequestHandler {
 	public static final String ACCESS = "access";
 
 	/**
-	 * The header that carries the URL-encoded JSON body of a request for a key's digest (its shortened hash), for users who are
-	 * not allowed to send a {@code POST}.
+	 * The header that carries the URL-encoded JSON body of a request for a key's digest
+	 * (its shortened hash), for users who are not allowed to send a {@code POST}.
 	 */
 	public static final String LOOKUP_HEADER = "Workhorse-Key-Lookup";
 
@@ -59,9 +62,10 @@ public final class PageRequestHandler {
 	}
 
 	/**
-	 * Compute the digest (shortened hash) of a job key that a user has entered. The key arrives in the body of
-	 * a {@code POST}, so that it appears in no URL and no access log. This is not an
-	 * actuator operation, because an operation with a body would need write access.
+	 * Compute the digest (shortened hash) of a job key that a user has entered. The key
+	 * arrives in the body of a {@code POST}, so that it appears in no URL and no access
+	 * log. This is not an actuator operation, because an operation with a body would need
+	 * write access.
 	 * @param store the job store, if the application declares any
 	 * @param body a JSON object with the {@code scope}, or the job type, and the
 	 * {@code key}

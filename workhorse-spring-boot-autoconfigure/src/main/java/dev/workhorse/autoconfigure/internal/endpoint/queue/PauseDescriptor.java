@@ -17,8 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param by who paused it
  * @param reason why it was paused
  * @param until when the pause ends, if it does
- * @param nextProbeAt when the circuit breaker may next run one trial job to see whether the queue works again, if it plans to
- * @param lastError the last error in the queue; {@code null} if there is none, or it was not looked up
+ * @param nextProbeAt when the circuit breaker may next run one trial job to see whether
+ * the queue works again, if it plans to
+ * @param lastError the last error in the queue; {@code null} if there is none, or it was
+ * not looked up
  */
 public record PauseDescriptor(String queue, String source, Instant pausedAt, String by, String reason,
 		@Nullable Instant until, @Nullable Instant nextProbeAt, @Nullable LastError lastError) {

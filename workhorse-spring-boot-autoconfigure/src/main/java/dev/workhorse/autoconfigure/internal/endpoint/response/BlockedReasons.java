@@ -47,17 +47,20 @@ public final class BlockedReasons {
 	}
 
 	/**
-	 * The JSON form of a {@link JobHold}: one reason why a job is not running. Which components are set depends on the kind.
+	 * The JSON form of a {@link JobHold}: one reason why a job is not running. Which
+	 * components are set depends on the kind.
 	 *
 	 * @param kind what blocks the job
 	 * @param queue the queue of the job
-	 * @param name the name of the event, signal, step or schedule that the job waits for, or the job type of an unfinished prerequisite
+	 * @param name the name of the event, signal, step or schedule that the job waits for,
+	 * or the job type of an unfinished prerequisite
 	 * @param filter the values that an awaited event must have
 	 * @param concurrencyKey the key that has reached its limit
 	 * @param limit the limit, or the size of a batch
 	 * @param jobId a job that this one waits for
 	 * @param until when the wait ends
-	 * @param count depending on the kind, the number of unfinished prerequisites, used attempts, postponements, or jobs that are ready for a batch
+	 * @param count depending on the kind, the number of unfinished prerequisites, used
+	 * attempts, postponements, or jobs that are ready for a batch
 	 * @param capped whether the count is a lower bound
 	 * @param total the number of all prerequisites, finished or not
 	 * @param group whether the prerequisites are members of a group

@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 
 /**
- * Runs a request in every declared job store, and reports the stores in which it failed or timed out. The request runs on the caller's thread, because masking and
+ * Runs a request in every declared job store, and reports the stores in which it failed
+ * or timed out. The request runs on the caller's thread, because masking and
  * {@code JobStores.callIn} may depend on the thread's signed-in user. To keep that thread
  * from blocking, a quick test query on other threads first finds the stores that hang.
  */
@@ -44,7 +45,8 @@ final class AllStores {
 
 	/**
 	 * Run a query in each store, one after the other.
-	 * @param question the query, which returns {@code null} if it finds no match in the current store
+	 * @param question the query, which returns {@code null} if it finds no match in the
+	 * current store
 	 * @throws InvalidRequestException if every store that was asked refuses the request
 	 */
 	Answers ask(Supplier<@Nullable ExtendedDescriptor> question) {
@@ -90,9 +92,11 @@ final class AllStores {
 	}
 
 	/**
-	 * The results of running one request in every job store. Each store is listed as either searched or unavailable.
+	 * The results of running one request in every job store. Each store is listed as
+	 * either searched or unavailable.
 	 *
-	 * @param items the result of each store that found a match, with the store's name in the JSON field {@code store}
+	 * @param items the result of each store that found a match, with the store's name in
+	 * the JSON field {@code store}
 	 * @param searched the names of the stores that answered
 	 * @param unavailable the other stores
 	 */

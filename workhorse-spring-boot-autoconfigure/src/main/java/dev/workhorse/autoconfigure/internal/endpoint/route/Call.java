@@ -25,8 +25,10 @@ public record Call(Channel channel, SecurityContext security, OperationType type
 		Map<String, @Nullable Object> arguments) {
 
 	/**
-	 * Create a call from the input of an actuator operation, by separating the path segments from the other arguments.
-	 * @param segments the number of path segments, which are the operation's {@code @Selector} parameters
+	 * Create a call from the input of an actuator operation, by separating the path
+	 * segments from the other arguments.
+	 * @param segments the number of path segments, which are the operation's
+	 * {@code @Selector} parameters
 	 */
 	public static Call of(Channel channel, SecurityContext security, OperationType type, int segments,
 			Map<String, ? extends @Nullable Object> input) {
@@ -79,7 +81,10 @@ public record Call(Channel channel, SecurityContext security, OperationType type
 		/** Through JMX. */
 		JMX,
 
-		/** A direct Java call of a public method of the endpoint. It runs in the job store that is selected on the calling thread. */
+		/**
+		 * A direct Java call of a public method of the endpoint. It runs in the job store
+		 * that is selected on the calling thread.
+		 */
 		JAVA
 
 	}

@@ -18,7 +18,8 @@ import org.springframework.core.convert.ConversionException;
  * @param name its name
  * @param parser converts its text, and throws if it cannot
  * @param shape the JSON values that a body may give it
- * @param isFilter whether it restricts which jobs an action applies to, so that the action affects more jobs without it
+ * @param isFilter whether it restricts which jobs an action applies to, so that the
+ * action affects more jobs without it
  * @param mayBeEmpty whether blank text means that it was left out
  * @param <T> the type of its value
  */

@@ -10,7 +10,10 @@ public final class Parameters {
 	/** The parameter that selects the action, if several routes share a path. */
 	public static final Parameter<String> ACTION = Parameter.text("action");
 
-	/** The name to record as the person who performs an action. It is used only if the request has no signed-in user. */
+	/**
+	 * The name to record as the person who performs an action. It is used only if the
+	 * request has no signed-in user.
+	 */
 	public static final Parameter<String> BY = Parameter.text("by").allowingEmpty();
 
 	/** The reason for an action. */

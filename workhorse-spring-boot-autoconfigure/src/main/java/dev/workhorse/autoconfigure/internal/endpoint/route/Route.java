@@ -39,7 +39,8 @@ public record Route(OperationType type, String path, @Nullable String action, Li
 	}
 
 	/**
-	 * Declare a {@code POST} route for an operator action. It takes the parameters {@code by} and {@code reason}, which say who performs the action and why.
+	 * Declare a {@code POST} route for an operator action. It takes the parameters
+	 * {@code by} and {@code reason}, which say who performs the action and why.
 	 */
 	public static Builder action(String path, String action) {
 		return post(path, action).reading(Parameters.BY, Parameters.REASON);
@@ -90,9 +91,10 @@ public record Route(OperationType type, String path, @Nullable String action, Li
 	}
 
 	/**
-	 * Handles a request with {@code store=*}, which addresses all job stores. It is called once for each store. An
-	 * implementation must not change jobs or show payloads, because the request names no
-	 * store that the application's access rules could check.
+	 * Handles a request with {@code store=*}, which addresses all job stores. It is
+	 * called once for each store. An implementation must not change jobs or show
+	 * payloads, because the request names no store that the application's access rules
+	 * could check.
 	 */
 	public interface PerStoreQuery {
 

@@ -47,7 +47,8 @@ public final class RouteRequest {
 	}
 
 	/**
-	 * Return the value of the path variable <code>{name}</code>, such as the name of a queue.
+	 * Return the value of the path variable <code>{name}</code>, such as the name of a
+	 * queue.
 	 */
 	public String name() {
 		return variable("{name}");

@@ -78,7 +78,9 @@ public final class Router {
 		// answers.
 		RouteRequest request = read(route, call);
 		ExtendedDescriptor answers = new ExtendedDescriptor(this.allStores.ask(() -> question.ask(read(route, call))));
-		// A search looks into payloads only if the caller may see them. Report whether it did, even if no job store found anything, so that the caller can interpret the empty result.
+		// A search looks into payloads only if the caller may see them. Report whether it
+		// did, even if no job store found anything, so that the caller can interpret the
+		// empty result.
 		boolean searches = route.parameters().stream().anyMatch(Parameter::isFilter);
 		return answers.with("payloadsSearched", (searches) ? request.values().areShown() : null);
 	}
@@ -97,7 +99,8 @@ public final class Router {
 			return body;
 		}
 		logger.warn("Request to the workhorse endpoint: {}", String.join("; ", warnings));
-		ExtendedDescriptor extended = (body instanceof Record descriptor) ? new ExtendedDescriptor(descriptor) : (ExtendedDescriptor) body;
+		ExtendedDescriptor extended = (body instanceof Record descriptor) ? new ExtendedDescriptor(descriptor)
+				: (ExtendedDescriptor) body;
 		return extended.with("warnings", warnings);
 	}
 

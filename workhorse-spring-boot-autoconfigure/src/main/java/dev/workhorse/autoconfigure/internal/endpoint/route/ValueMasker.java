@@ -63,8 +63,9 @@ public final class ValueMasker {
 	}
 
 	/**
-	 * Mask the sensitive values in an event filter, which maps JSON pointers to the values that an awaited event must have. The value of a pointer such as {@code /card/number} is sanitized under the
-	 * key {@code payload.card.number}.
+	 * Mask the sensitive values in an event filter, which maps JSON pointers to the
+	 * values that an awaited event must have. The value of a pointer such as
+	 * {@code /card/number} is sanitized under the key {@code payload.card.number}.
 	 */
 	public @Nullable Object filter(@Nullable String json) {
 		Object filter = json("filter", json);

@@ -45,7 +45,8 @@ record HistoryDescriptor(Instant from, Instant until, long stepSeconds, Figures 
 	 * @param postponements how often a job was postponed
 	 * @param errors the most frequent classes of errors
 	 * @param otherErrors how often errors occurred that {@code errors} does not list
-	 * @param waitedMs how long jobs waited between becoming due and starting; {@code null} if nothing started
+	 * @param waitedMs how long jobs waited between becoming due and starting;
+	 * {@code null} if nothing started
 	 * @param ranMs how long handlers ran; {@code null} if none did
 	 */
 	record Figures(long accepted, long repeated, long succeeded, long failed, long failedAttempts, long postponements,

@@ -6,7 +6,8 @@ import java.util.UUID;
 import dev.workhorse.operations.LingeringHandler;
 
 /**
- * The JSON form of a {@link LingeringHandler}: a handler that is still running although its attempt has ended.
+ * The JSON form of a {@link LingeringHandler}: a handler that is still running although
+ * its attempt has ended.
  *
  * @param jobId the job
  * @param queue the queue

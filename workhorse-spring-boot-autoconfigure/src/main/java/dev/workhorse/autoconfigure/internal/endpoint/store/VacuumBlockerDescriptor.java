@@ -5,7 +5,8 @@ import java.time.Instant;
 import dev.workhorse.operations.VacuumBlocker;
 
 /**
- * The JSON form of a {@link VacuumBlocker}: something that keeps PostgreSQL's vacuum from removing dead rows.
+ * The JSON form of a {@link VacuumBlocker}: something that keeps PostgreSQL's vacuum from
+ * removing dead rows.
  *
  * @param kind the kind of blocker, such as a session
  * @param description a text that identifies the blocker

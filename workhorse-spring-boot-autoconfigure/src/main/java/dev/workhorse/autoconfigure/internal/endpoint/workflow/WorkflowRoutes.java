@@ -46,7 +46,8 @@ public final class WorkflowRoutes {
 
 	private Summaries list(RouteRequest request) {
 		Excerpt<WorkflowSummary> found = this.workflows.inProgress(request.size());
-		Map<UUID, SearchHit> hits = findJobsById(found.items().stream().map((workflow) -> workflow.job().id()).toList());
+		Map<UUID, SearchHit> hits = findJobsById(
+				found.items().stream().map((workflow) -> workflow.job().id()).toList());
 		return new Summaries(found.items()
 			.stream()
 			.map((workflow) -> Summary.of(workflow, hits.get(workflow.job().id()), request.values()))
