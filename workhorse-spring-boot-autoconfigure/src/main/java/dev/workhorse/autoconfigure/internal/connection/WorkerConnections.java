@@ -23,13 +23,13 @@ public final class WorkerConnections implements SmartLifecycle, AutoCloseable {
 
 	private final DataSource applicationDataSource;
 
-	private final @Nullable WorkerDataSource pool;
+	private final @Nullable StoppablePool pool;
 
 	private final int minIdle;
 
 	private volatile boolean running;
 
-	private WorkerConnections(DataSource shared, @Nullable WorkerDataSource pool) {
+	private WorkerConnections(DataSource shared, @Nullable StoppablePool pool) {
 		this.applicationDataSource = shared;
 		this.pool = pool;
 		this.minIdle = (pool != null) ? pool.getMinimumIdle() : 0;
