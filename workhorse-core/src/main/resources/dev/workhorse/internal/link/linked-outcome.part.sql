@@ -1,4 +1,5 @@
--- Select-list columns that summarize a row of job_outcome: error, which is its message, and has_result.
+-- Select-list columns that summarize a row of job_outcome: error, which says why the job did not succeed, and
+-- has_result.
 -- has_result is true for a job whose data was erased, so that a caller who reads the result gets an error instead of
 -- null.
 case when state <> 'succeeded' then coalesce(error ->> 'message', error ->> 'reason', error_type) end as error,

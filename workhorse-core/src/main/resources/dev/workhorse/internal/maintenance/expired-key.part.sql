@@ -1,7 +1,7 @@
 -- A condition on a row of job: its key has expired, and maintenance may free the key. Expired idempotency and throttle
 -- keys are always freed. An expired debounce key is kept while its job is live, so that a late request finds the job.
--- It is also kept on a dead letter, so that a later request is recorded as the job that has taken over the dead
--- letter's work.
+-- It is also kept on a dead letter, so that a later request with the key can record its new job as the dead letter's
+-- replacement.
 (
   case when job.key_hash is not null then job.key_expires_at <= (select workhorse.clock()) end
   and (

@@ -1,6 +1,7 @@
 -- A condition: a recurring job should still run, because it was created at run time or the application's code still
--- declares it. declared_until alone cannot tell. That lease expires when a new release drops the recurring job, but
--- also when its node fails to renew the lease, and when the last node stops.
+-- declares it. The declaring node keeps renewing a lease (declared_until). That lease expires when a new release drops
+-- the recurring job, but also when the node fails to renew it or the last node stops. So the condition also checks
+-- which nodes are live.
 -- Expects schedule, a row of recurring_job, and moment.at.
 case
   when schedule.declared_by is null then true

@@ -4,8 +4,8 @@
 --   node declared it, or if its declaration has expired.
 -- - The next planned time changes only if the schedule changes, and never while the recurring job is due or paused. So
 --   a deployment misses no run.
--- - If the start date has only just passed (just_started_at), the run at that time still happens, unless it has already
---   happened. That comparison allows one second, because the application may have rounded the start date since.
+-- - If the start date has only just passed, the run planned for it (just_started_at) still happens, unless it already
+--   has. A run up to a second earlier counts as that run, because the application may have rounded the date since.
 -- - Under REPEATABLE READ or SERIALIZABLE, the statement fails if one of the recurring jobs was deleted after the
 --   snapshot, because restore-last-jobs.sql would not see its last job.
 -- Locks: the recurring jobs, in name order.

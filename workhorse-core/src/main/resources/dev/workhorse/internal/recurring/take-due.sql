@@ -8,7 +8,8 @@
 -- - if no live node handles its type and it does not catch up on missed runs, until it is :late_ms late.
 -- Unless overlap is allowed, running says whether an earlier occurrence still runs, or has a lingering handler (one
 -- that still runs after its attempt ended). waiting_id is the last job if that has not started or waits for a retry.
--- The new occurrence replaces (supersedes) that job, and inherits the member "previous" of its job.occurrence.
+-- The new occurrence replaces (supersedes) that job. previous is the planned time of the occurrence before the new one,
+-- not counting a replaced one.
 -- With a fixed delay, next_at only says when to check again, and the run is due at delayed_due_at. That run supersedes
 -- the last job only if an operator asked for the run, or if the recurring job has changed its queue or type and no live
 -- node can run the last job. earlier_one_runs says whether a lingering handler runs, or a retried or redriven

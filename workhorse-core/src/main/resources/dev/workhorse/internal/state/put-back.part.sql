@@ -4,10 +4,12 @@
 --   retried    the attempt failed         scheduled until run_at  begins a new attempt
 --   postponed  the job is to run later    scheduled until run_at  begins this attempt again
 --   lost       the lease expired          ready                   begins a new attempt
---   released   the node stopped it        ready                   does what this claim did
---   unbegun    its handler never began    ready                   does what this claim did, which is not counted
+--   released   the node stopped it        ready                   see below
+--   unbegun    its handler never began    ready                   see below
 --   suspended  the handler has to wait    waiting until run_at    continues the attempt
 --
+-- After released or unbegun, the next claim continues the attempt if this claim was continuing a suspended one, and
+-- otherwise begins an attempt. With unbegun, an attempt that this claim began is not counted.
 -- Expects moment (at) and putting_back (reason, run_at, attempt), with one row for each job_run row, which the
 -- statement has locked. A job keeps its position in the queue if run_at is passed unchanged.
 -- The including statement adds any further assignments, and the clauses "from putting_back", "where" and "returning".

@@ -7,7 +7,7 @@
 --   of job_run      due_at (its run_at), placed_at, place_id
 --   at              the current time
 --   attempt         how many attempts the job has used
---   suspended       whether the job continues the last of them
+--   suspended       whether the last of those attempts is suspended, so that the next claim continues it
 --   keeps_position  whether a retry still returns the job to its original position
 -- The including statement adds the clause "returning".
 update workhorse.job

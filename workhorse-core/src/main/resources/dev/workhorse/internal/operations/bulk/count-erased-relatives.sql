@@ -2,8 +2,8 @@
 -- will be erased although they were not selected, and stores that number in the action. Returns:
 -- - the action;
 -- - up to :max_types job types of those related jobs, and the id of the oldest;
--- - lookalikes: how many jobs the search found that do not match exactly (stored under :unselected_id) and will not be
---   erased, with up to :max_names of their ids;
+-- - lookalikes: how many jobs will not be erased because it is uncertain whether they match the search text, with up to
+--   :max_names of their ids. The caller has stored these jobs in bulk_action_job under the id :unselected_id;
 -- - the names of up to :max_names recurring jobs that created any of the erased jobs.
 -- Locks: the action.
 -- Indexes: bulk_action_pk, bulk_action_job_pk, recurring_job_pk and those of find-family.sql.

@@ -1,7 +1,7 @@
 -- Stores the search criteria by which jobs were selected to have their data erased, so that a job that a newer request
--- replaces can be checked against them again. Also resets the stored replacement counts to 0, which forces that check
--- for every job that was ever replaced. The replacement may have happened after the search but before the job was added
--- to the action.
+-- replaces can be checked against them again. That check runs if the job's count of replacements differs from the copy
+-- in bulk_action_job. The statement resets those copies to 0, so that every job that was ever replaced is checked: it
+-- may have been replaced after the search, but before its count was copied.
 -- Locks: the action and the updated bulk_action_job rows.
 -- Indexes: bulk_action_pk, bulk_action_job_pk.
 with replaced as (

@@ -1,8 +1,10 @@
 -- Releases the key of a job on behalf of an operator, so that the next request with that key is accepted as a new job.
 -- Finds the job by :id or by :key_hash, and records the actor and the reason. Returns no row if the job owns no key.
--- A live or failed job keeps the key's hash, and the key only expires, so that the next request's job is recorded as
--- having taken over its work. Its key_mode gets the prefix "released-", so that no request changes the job, ends it, or
--- is queued to run after it. A failed job with a dedupe or debounce key does not need that prefix.
+-- A live or failed job keeps the key's hash, and its key expires now. The next request with the key then still finds
+-- this job, and records its own new job as the replacement (newer_id). Any other job loses the hash.
+-- The key_mode of a live or failed job also gets the prefix "released-", so that the next request does not change the
+-- job, end it, or wait for it. A failed job with a dedupe or debounce key gets no prefix, because requests already do
+-- none of that once its key has expired.
 -- Locks: the job.
 -- Indexes: job_pk, job_key_hash_uq, job_outcome_pk, job_run_pk.
 with moment as materialized (

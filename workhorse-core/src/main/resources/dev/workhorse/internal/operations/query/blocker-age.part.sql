@@ -1,6 +1,6 @@
--- A scalar subquery for the age, in transaction ids, from which a snapshot counts as blocking vacuum. It is the age of
--- a row in the activity table that was written at least five minutes ago, and so about the number of transaction ids
--- used since then.
+-- A scalar subquery for a threshold: a snapshot that is at least this many transaction ids old counts as blocking
+-- vacuum. The threshold is about the number of transaction ids used in the last five minutes. It is measured as the age
+-- of a row from that time in the table activity, whose rows are written once a minute.
 (
   select age(activity.xmin)
   from workhorse.activity

@@ -3,8 +3,10 @@
 --
 --   0, the first   the next job in line
 --   1, 3, 5, ...   the newest job
---   2, 4, 6, ...   the job whose type, priority and key the fewest earlier probes have had. Among equals, it takes a
---                  job of the rarest kind, and varies the job's age in steps of the golden ratio, which spread evenly.
+--   2, 4, 6, ...   the job whose type, priority and key the fewest earlier probes have had. Among equals, it takes the
+--                  job whose combination of these three is rarest among the candidates. Remaining ties are broken by
+--                  age: each such probe aims 0.618 (the golden ratio) further along the candidates from oldest to
+--                  newest, wrapping around, which spreads the probes evenly.
 --
 -- From the second probe on, jobs that have failed before rank below otherwise equal jobs, and jobs that have already
 -- been probes rank last.

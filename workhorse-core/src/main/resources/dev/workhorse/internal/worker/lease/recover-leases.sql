@@ -2,8 +2,9 @@
 -- (fence), so that the old attempt can write nothing more. Returns each job, with its queue if it is ready again, and
 -- with its type if its handler had started.
 -- - A prefetched job whose handler had not started, as far as heartbeats and stored steps show, gets its attempt back.
--- - If the node has died, the job's crash count goes up. The exception is a job with an earlier crash that had not
---   started: the start of such a job is stored at once, so it cannot have caused this crash.
+-- - If the node has died, the job's crash count goes up, unless the job has been through a crash before and its handler
+--   had not started this time. Nodes record the start of such a job at once, so it is certain that it did not cause
+--   this crash.
 -- - If the node is live, the handler is recorded in lingering_handler until it returns.
 -- - A job ends instead of becoming ready if it was cancelled, or a newer job with its key waits to replace it (see
 --   overruled.part.sql). It also ends, as cancelled, if its purge was requested and its handler had not started.

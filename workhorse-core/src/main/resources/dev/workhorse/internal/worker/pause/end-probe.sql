@@ -1,9 +1,11 @@
 -- Records the result of a circuit breaker's trial job (probe), unless the probe failed. A failure needs no update,
 -- because start-probe.sql has already assumed one. The job is removed from the column probed, which lists only failed
 -- jobs.
--- With :closes, the breaker closes. Otherwise the next probe is due at once. After a success, the count of probes is
--- reset, which restarts both the sequence of strategies for picking a probe and the doubling waits between probes, so
--- that other healthy jobs get through. After an inconclusive probe, the count is restored, so the wait does not double.
+-- With :closes, the breaker closes. Otherwise the next probe is due at once, and the count of probes changes:
+-- - After a success, it is reset to 0, so that other healthy jobs get through. The next probe is then the first job in
+--   line, and the wait after a failed probe, which doubles each time, starts again at two seconds.
+-- - If the probe neither succeeded nor failed, it is not counted: the 1 that start-probe.sql added is subtracted, and
+--   the wait does not double.
 -- Locks: the queue's row in queue_control, and waits for it.
 -- Index: queue_control_pk.
 update workhorse.queue_control
