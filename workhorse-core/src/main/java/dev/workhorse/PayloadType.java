@@ -48,7 +48,7 @@ public final class PayloadType {
 	 * The most specific types in the hierarchy that are annotated with {@link JobType}.
 	 * If there are several, their annotations may disagree.
 	 */
-	private final List<Class<?>> declaringTypes;
+	private final List<Class<?>> nearestAnnotatedTypes;
 
 	private final PayloadKey key;
 
@@ -56,7 +56,7 @@ public final class PayloadType {
 	 * If the class is a proxy, reads the key from the proxy's own fields, as earlier
 	 * releases did. Otherwise {@code null}.
 	 */
-	private final @Nullable PayloadKey earlierKey;
+	private final @Nullable PayloadKey earlierReleaseProxyKey;
 
 	private PayloadType(Class<?> type) {
 		this.type = type;
@@ -65,10 +65,10 @@ public final class PayloadType {
 		List<Class<?>> annotated = hierarchy.stream()
 			.filter((each) -> each.isAnnotationPresent(JobType.class))
 			.toList();
-		this.declaringTypes = annotated.stream()
+		this.nearestAnnotatedTypes = annotated.stream()
 			.filter((each) -> annotated.stream().noneMatch((other) -> other != each && each.isAssignableFrom(other)))
 			.toList();
-		List<JobType> candidates = this.declaringTypes.stream()
+		List<JobType> candidates = this.nearestAnnotatedTypes.stream()
 			.map((each) -> each.getAnnotation(JobType.class))
 			.distinct()
 			.toList();
@@ -77,7 +77,7 @@ public final class PayloadType {
 		this.queue = (declared != null) ? declared.queue() : "";
 		String ttl = (declared != null && !declared.ttl().isEmpty()) ? declared.ttl() : null;
 		this.ttlWithPlaceholder = (ttl != null && hasPlaceholder(ttl)) ? ttl : null;
-		this.ttl = (ttl != null && this.ttlWithPlaceholder == null) ? ttl(ttl) : null;
+		this.ttl = (ttl != null && this.ttlWithPlaceholder == null) ? parseTtl(ttl) : null;
 		if (this.jobType != null && hasPlaceholder(this.jobType)) {
 			SetupWarnings.shared()
 				.report(SetupWarning.LITERAL_PLACEHOLDER,
@@ -87,7 +87,7 @@ public final class PayloadType {
 		}
 		boolean proxy = PayloadKey.isProxy(hierarchy);
 		this.key = new PayloadKey(type, hierarchy, proxy);
-		this.earlierKey = (proxy) ? new PayloadKey(type, Set.of(), false) : null;
+		this.earlierReleaseProxyKey = (proxy) ? new PayloadKey(type, Set.of(), false) : null;
 	}
 
 	private static boolean hasPlaceholder(String text) {
@@ -113,7 +113,7 @@ public final class PayloadType {
 		return TYPES.get(type);
 	}
 
-	private Duration ttl(String text) {
+	private Duration parseTtl(String text) {
 		String field = "ttl of @JobType on " + this.type.getName();
 		return Bounds.window(field, DurationText.parse(field, text));
 	}
@@ -128,7 +128,7 @@ public final class PayloadType {
 			return this.ttl;
 		}
 		String text = placeholders.apply(this.ttlWithPlaceholder);
-		return (!text.isEmpty()) ? ttl(text) : null;
+		return (!text.isEmpty()) ? parseTtl(text) : null;
 	}
 
 	/**
@@ -169,8 +169,8 @@ public final class PayloadType {
 	public String requireJobType() {
 		if (this.jobType == null) {
 			throw new InvalidRequestException("type", "given, or named by @JobType on the payload's class",
-					this.type.getName() + ((this.declaringTypes.isEmpty()) ? " without @JobType"
-							: ", which inherits different ones from " + this.declaringTypes));
+					this.type.getName() + ((this.nearestAnnotatedTypes.isEmpty()) ? " without @JobType"
+							: ", which inherits different ones from " + this.nearestAnnotatedTypes));
 		}
 		return this.jobType;
 	}
@@ -191,7 +191,7 @@ public final class PayloadType {
 		// inherited ttl is applied later as a default, which is ignored when repeated
 		// requests are compared. Earlier releases ignored an inherited ttl, so
 		// including it would turn repeats of their requests into conflicts.
-		return (this.ttl != null && this.declaringTypes.contains(this.type)) ? idempotency.ttl(this.ttl) : idempotency;
+		return (this.ttl != null && this.nearestAnnotatedTypes.contains(this.type)) ? idempotency.ttl(this.ttl) : idempotency;
 	}
 
 	/**
@@ -214,7 +214,7 @@ public final class PayloadType {
 	 */
 	public @Nullable EnqueueKey earlierKey(EnqueueKey key, Object payload) {
 		try {
-			String value = (this.earlierKey != null) ? this.earlierKey.read(payload) : null;
+			String value = (this.earlierReleaseProxyKey != null) ? this.earlierReleaseProxyKey.read(payload) : null;
 			return (value != null && !value.equals(key.value())) ? new EnqueueKey(key.scope(), value, key.owner())
 					: null;
 		}

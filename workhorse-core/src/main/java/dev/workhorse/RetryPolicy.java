@@ -52,16 +52,16 @@ public sealed interface RetryPolicy {
 			return polynomial();
 		}
 		if (parts.length == 2 && parts[0].equals("fixed")) {
-			return fixed(duration(text, parts[1]));
+			return fixed(parseDuration(text, parts[1]));
 		}
 		if (parts.length == 3 && parts[0].equals("exponential")) {
-			return exponential(duration(text, parts[1]), duration(text, parts[2]));
+			return exponential(parseDuration(text, parts[1]), parseDuration(text, parts[2]));
 		}
 
 		throw invalid(text);
 	}
 
-	private static Duration duration(String policy, String part) {
+	private static Duration parseDuration(String policy, String part) {
 		try {
 			return DurationText.parse("retryPolicy", part);
 		}

@@ -124,7 +124,7 @@ public record Subscription(String event, String queue, Map<String, String> filte
 		Map<String, String> checked = new TreeMap<>();
 		filter.forEach((pointer, json) -> {
 			checkPointer(pointer);
-			checked.put(pointer, checkValue(pointer, json));
+			checked.put(pointer, normalizeFilterValue(pointer, json));
 		});
 		return Collections.unmodifiableMap(checked);
 	}
@@ -137,7 +137,7 @@ public record Subscription(String event, String queue, Map<String, String> filte
 		Bounds.name("filter", pointer);
 	}
 
-	private static String checkValue(String pointer, String json) {
+	private static String normalizeFilterValue(String pointer, String json) {
 		try {
 			JsonNode value = JSON.readTree(json);
 			if (!value.isMissingNode() && json.indexOf('\0') < 0 && !json.contains("\\u0000")) {

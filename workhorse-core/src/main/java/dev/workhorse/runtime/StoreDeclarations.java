@@ -58,12 +58,12 @@ final class StoreDeclarations {
 	 */
 	void review(Collection<HandlerDefinition> handlers, @Nullable WorkerPool worker) {
 		UUID restorer = (this.workerEnabled && worker != null && worker.isSteady()) ? worker.id() : null;
-		this.subscriptions.review(handlers, restorer != null);
+		this.subscriptions.renewLeases(handlers, restorer != null);
 		if (restorer != null) {
-			this.failureHandlers.reviewAndRestoreOptions(handlers, restorer);
+			this.failureHandlers.reconcileAndRestoreOptions(handlers, restorer);
 		}
 		else if (this.workerEnabled) {
-			this.failureHandlers.review(handlers);
+			this.failureHandlers.reconcileDeclarations(handlers);
 		}
 	}
 

@@ -45,7 +45,7 @@ final class CrashRun extends CrashHook {
 	 */
 	static IntSupplier bind(IntSupplier work) {
 		CrashHook run = ofThread();
-		return (run != null) ? () -> run.during(work) : work;
+		return (run != null) ? () -> run.runWithHookInstalled(work) : work;
 	}
 
 	@Override

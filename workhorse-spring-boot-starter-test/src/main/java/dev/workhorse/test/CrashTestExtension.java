@@ -52,7 +52,7 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 	 */
 	private static @Nullable Throwable failureOf(InvocationInterceptor.Invocation<?> test, CrashRun run) {
 		AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-		run.during(() -> {
+		run.runWithHookInstalled(() -> {
 			try {
 				test.proceed();
 			}

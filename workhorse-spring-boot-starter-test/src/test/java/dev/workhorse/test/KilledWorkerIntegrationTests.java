@@ -83,7 +83,7 @@ class KilledWorkerIntegrationTests {
 	private List<Point> crashTest(String type, int trial) {
 		CrashRun run = new CrashRun(getClass(), (passed) -> passed.size() == trial % KilledWorker.POINTS_PER_HANDLER);
 		this.queue.enqueue(type, trial);
-		run.during(this.jobs::runDue);
+		run.runWithHookInstalled(this.jobs::runDue);
 		return run.passed();
 	}
 

@@ -52,11 +52,11 @@ public final class Children {
 	 * attempt has lost its lease
 	 */
 	public @Nullable UUID start(Child child) {
-		List<Decision> decisions = CallMemory.within(() -> accept(child));
+		List<Decision> decisions = CallMemory.within(() -> acceptChild(child));
 		return (decisions.isEmpty()) ? null : decisions.get(0).jobId();
 	}
 
-	private List<Decision> accept(Child child) {
+	private List<Decision> acceptChild(Child child) {
 		JobRequest request = this.reader.read(child.type(), child.payload(), child.options().given());
 		return this.acceptance.accept(List.of(request), this.entryPoint, (requests) -> {
 			MapSqlParameterSource values = RequestColumn.parameters(requests.get(0))

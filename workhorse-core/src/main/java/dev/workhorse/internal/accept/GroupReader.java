@@ -33,7 +33,7 @@ final class GroupReader {
 	 * memory, because members usually have equal options, which are often larger than
 	 * their payloads.
 	 */
-	private final Map<String, RunOptions> sharedOptions = new HashMap<>();
+	private final Map<String, RunOptions> sharedOptionsByJson = new HashMap<>();
 
 	private final Map<KeyDigest, JobRequest> membersByKey = new HashMap<>();
 
@@ -59,11 +59,11 @@ final class GroupReader {
 		for (EnqueueRequest member : members) {
 			String name = "members[" + requests.size() + "]";
 			JobRequest request = read(name, member,
-					(options) -> this.sharedOptions.computeIfAbsent(options.json(), (json) -> options));
+					(options) -> this.sharedOptionsByJson.computeIfAbsent(options.json(), (json) -> options));
 			requests.add(request);
 			this.size.add(request.definition().payload());
 			if (this.size.shouldCheckRemainingPayloads()) {
-				this.size.checkRemainingPayloads(payloads(members, requests.size()));
+				this.size.checkRemainingPayloads(readPayloadsFrom(members, requests.size()));
 			}
 			if (isDistinct(name, request) && callbackHasKey) {
 				digest.add(digestInputOf(member, request));
@@ -105,7 +105,7 @@ final class GroupReader {
 		return request;
 	}
 
-	private Stream<String> payloads(List<EnqueueRequest> members, int from) {
+	private Stream<String> readPayloadsFrom(List<EnqueueRequest> members, int from) {
 		AtomicInteger index = new AtomicInteger(from);
 		return members.stream()
 			.skip(from)

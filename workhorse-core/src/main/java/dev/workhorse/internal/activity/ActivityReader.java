@@ -23,18 +23,18 @@ final class ActivityReader {
 	 * count. Its name starts with {@code attempt.}, because older releases ignore unknown
 	 * kinds only under that prefix.
 	 */
-	static final String LONGEST_WAIT = "attempt.longest-wait";
+	static final String LONGEST_WAIT_COUNTER_KIND = "attempt.longest-wait";
 
 	private final TimeSeries total = new TimeSeries();
 
-	private final Map<String, TimeSeries> queues = new TreeMap<>();
+	private final Map<String, TimeSeries> seriesByQueue = new TreeMap<>();
 
-	private final Map<String, Map<String, Long>> requests = new TreeMap<>();
+	private final Map<String, Map<String, Long>> requestCountsByKeyModeAndOutcome = new TreeMap<>();
 
 	void add(int minute, String queue, String kind, long count) {
 		String[] parts = kind.split("\\.", -1);
-		for (TimeSeries series : List.of(this.total, this.queues.computeIfAbsent(queue, (name) -> new TimeSeries()))) {
-			if (kind.equals(LONGEST_WAIT)) {
+		for (TimeSeries series : List.of(this.total, this.seriesByQueue.computeIfAbsent(queue, (name) -> new TimeSeries()))) {
+			if (kind.equals(LONGEST_WAIT_COUNTER_KIND)) {
 				series.longestWaits[minute] = Math.max(series.longestWaits[minute], count);
 			}
 			else {
@@ -42,14 +42,14 @@ final class ActivityReader {
 			}
 		}
 		if (parts[0].equals("request")) {
-			this.requests.computeIfAbsent(parts[1], (mode) -> new TreeMap<>()).merge(parts[2], count, Long::sum);
+			this.requestCountsByKeyModeAndOutcome.computeIfAbsent(parts[1], (mode) -> new TreeMap<>()).merge(parts[2], count, Long::sum);
 		}
 	}
 
 	JobActivity since(Instant from) {
 		Map<String, Minutes> byQueue = new TreeMap<>();
-		this.queues.forEach((queue, series) -> byQueue.put(queue, series.minutes()));
-		return new JobActivity(from, this.total.minutes(), byQueue, this.requests);
+		this.seriesByQueue.forEach((queue, series) -> byQueue.put(queue, series.minutes()));
+		return new JobActivity(from, this.total.minutes(), byQueue, this.requestCountsByKeyModeAndOutcome);
 	}
 
 	/**
@@ -109,7 +109,7 @@ final class ActivityReader {
 					// percentile's bucket.
 					long longest = this.longestWaits[minute];
 					boolean inBucket = longest > 0
-							&& PostgresActivity.bucket(Duration.ofMillis(longest)) == wait.getKey();
+							&& PostgresActivity.bucketUpperBoundMillis(Duration.ofMillis(longest)) == wait.getKey();
 					return (inBucket) ? longest : wait.getKey();
 				}
 			}

@@ -78,8 +78,8 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 
 	@Override
 	public void onAttemptStart(AttemptStarted started) {
-		add(new Counter(started.queue(), "waited." + bucket(started.waited())), 1);
-		add(new Counter(started.queue(), ActivityReader.LONGEST_WAIT), Math.max(1, started.waited().toMillis()));
+		add(new Counter(started.queue(), "waited." + bucketUpperBoundMillis(started.waited())), 1);
+		add(new Counter(started.queue(), ActivityReader.LONGEST_WAIT_COUNTER_KIND), Math.max(1, started.waited().toMillis()));
 	}
 
 	@Override
@@ -91,7 +91,7 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 	 * Return the upper bound, in milliseconds, of the histogram bucket for a wait. The
 	 * bounds grow by a factor of the square root of two.
 	 */
-	static long bucket(Duration waited) {
+	static long bucketUpperBoundMillis(Duration waited) {
 		double millis = Math.max(1, waited.toMillis());
 		return Math.round(Math.pow(2, Math.ceil(2 * Math.log(millis) / Math.log(2)) / 2));
 	}
@@ -135,7 +135,7 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 		this.jdbc.update(ADD_ACTIVITY,
 				new MapSqlParameterSource().addValue("queues", SqlArrays.of("text", taken.keySet(), Counter::queue))
 					.addValue("kinds", SqlArrays.of("text", taken.keySet(), Counter::kind))
-					.addValue("maximum_kind", ActivityReader.LONGEST_WAIT)
+					.addValue("maximum_kind", ActivityReader.LONGEST_WAIT_COUNTER_KIND)
 					.addValue("counts", SqlArrays.bigint(taken.values())));
 		taken.forEach((counter, count) -> this.counts.computeIfPresent(counter,
 				(same, now) -> counter.remainder(now, count)));
@@ -177,7 +177,7 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 	record Counter(String queue, String kind) {
 
 		boolean isMaximum() {
-			return this.kind.equals(ActivityReader.LONGEST_WAIT);
+			return this.kind.equals(ActivityReader.LONGEST_WAIT_COUNTER_KIND);
 		}
 
 		/**

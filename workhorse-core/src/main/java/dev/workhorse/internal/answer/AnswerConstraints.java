@@ -40,7 +40,7 @@ final class AnswerConstraints {
 			.stream()
 			.sorted(Comparator.comparing(Violation::path).thenComparing((each) -> message(each.error())))
 			.limit(MAX_LISTED_VIOLATIONS)
-			.map((each) -> new Problem(this.paths.ofProperty(type, each.path()), each.error()))
+			.map((each) -> new Problem(this.paths.fromPropertyPath(type, each.path()), each.error()))
 			.toList();
 		String text = joinViolations(first, Problem::withoutAnswerData, violations.count());
 		String full = joinViolations(first, Problem::full, violations.count());

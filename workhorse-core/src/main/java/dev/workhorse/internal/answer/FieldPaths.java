@@ -34,7 +34,7 @@ final class FieldPaths {
 	 * Convert a path of JSON member names into the path of a form field. The result ends
 	 * before the first name that the class does not declare.
 	 */
-	String ofJson(Class<?> type, String path) {
+	String fromJsonPath(Class<?> type, String path) {
 		return toFieldPath(type, path, PayloadMember::name, false);
 	}
 
@@ -43,7 +43,7 @@ final class FieldPaths {
 	 * Names that the class does not declare are kept: in such a path only map keys can be
 	 * user input, and those are left out.
 	 */
-	String ofProperty(Class<?> type, String path) {
+	String fromPropertyPath(Class<?> type, String path) {
 		return toFieldPath(type, path, PayloadMember::fieldName, true);
 	}
 

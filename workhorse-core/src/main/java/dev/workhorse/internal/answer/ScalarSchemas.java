@@ -48,7 +48,7 @@ final class ScalarSchemas {
 	 * @return the schema, or {@code null} if the class is none of these, or the
 	 * application serializes it in a custom way
 	 */
-	@Nullable ObjectNode describe(Class<?> declared) {
+	@Nullable ObjectNode schemaIfScalar(Class<?> declared) {
 		Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(declared);
 		if (type.isEnum()) {
 			return enumSchema(type);

@@ -49,7 +49,7 @@ enum TextFormat {
 
 	private final String label;
 
-	private final String noun;
+	private final String displayName;
 
 	private final String example;
 
@@ -61,7 +61,7 @@ enum TextFormat {
 
 	TextFormat(String label, String noun, String example, Consumer<String> parser, Class<?>... types) {
 		this.label = label;
-		this.noun = noun;
+		this.displayName = noun;
 		this.example = example;
 		this.parser = parser;
 		this.types = List.of(types);
@@ -83,8 +83,8 @@ enum TextFormat {
 		return this.example;
 	}
 
-	String expected() {
-		return this.noun + " such as " + this.example;
+	String describeWithExample() {
+		return this.displayName + " such as " + this.example;
 	}
 
 	boolean accepts(String text) {

@@ -38,9 +38,9 @@ final class TypeSchemas {
 
 	private static final Logger logger = LoggerFactory.getLogger(TypeSchemas.class);
 
-	private static final int MAX_BYTES = 8 * 1024;
+	private static final int MAX_SCHEMA_BYTES = 8 * 1024;
 
-	private static final int MAX_DEPTH = 5;
+	private static final int MAX_NESTING_DEPTH = 5;
 
 	private final PayloadCodec codec;
 
@@ -55,17 +55,17 @@ final class TypeSchemas {
 	 * Build the JSON Schema of a class, with as many levels of nested members as fit into
 	 * the limit on the schema's size.
 	 */
-	AnswerSchema describe(Class<?> type) {
+	AnswerSchema schemaOf(Class<?> type) {
 		ObjectNode fitting = schemaAllowingAnything();
 		if (ClassUtils.isVoidType(type)) {
 			return new AnswerSchema(fitting.putNull("default"));
 		}
-		for (int depth = 1; depth <= MAX_DEPTH; depth++) {
-			ObjectNode schema = describe(ResolvableType.forClass(type), depth);
+		for (int depth = 1; depth <= MAX_NESTING_DEPTH; depth++) {
+			ObjectNode schema = schemaOf(ResolvableType.forClass(type), depth);
 			if (!requiresPayload(type)) {
 				allowNull(schema);
 			}
-			if (schema.toString().getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
+			if (schema.toString().getBytes(StandardCharsets.UTF_8).length > MAX_SCHEMA_BYTES) {
 				break;
 			}
 			fitting = schema;
@@ -82,12 +82,12 @@ final class TypeSchemas {
 				&& (type.isEnum() || type == Boolean.class || !type.getName().startsWith("java."));
 	}
 
-	private ObjectNode describe(ResolvableType type, int depth) {
+	private ObjectNode schemaOf(ResolvableType type, int depth) {
 		if (type.toClass() == Optional.class) {
-			return allowNull(describe(type.getGeneric(), depth));
+			return allowNull(schemaOf(type.getGeneric(), depth));
 		}
 		try {
-			ObjectNode scalar = this.scalars.describe(type.toClass());
+			ObjectNode scalar = this.scalars.schemaIfScalar(type.toClass());
 			if (scalar != null) {
 				return scalar;
 			}
@@ -105,14 +105,14 @@ final class TypeSchemas {
 		Class<?> raw = type.toClass();
 		boolean standard = raw.getName().startsWith("java.");
 		if (raw.isArray() && raw != byte[].class && raw != char[].class) {
-			return ScalarSchemas.schemaOfType("array").set("items", describe(type.getComponentType(), depth));
+			return ScalarSchemas.schemaOfType("array").set("items", schemaOf(type.getComponentType(), depth));
 		}
 		if (standard && Collection.class.isAssignableFrom(raw)) {
-			return ScalarSchemas.schemaOfType("array").set("items", describe(type.getGeneric(0), depth));
+			return ScalarSchemas.schemaOfType("array").set("items", schemaOf(type.getGeneric(0), depth));
 		}
 		if (standard && Map.class.isAssignableFrom(raw)) {
 			return ScalarSchemas.schemaOfType("object")
-				.set("additionalProperties", allowNull(describe(type.getGeneric(1), depth)));
+				.set("additionalProperties", allowNull(schemaOf(type.getGeneric(1), depth)));
 		}
 		List<PayloadMember> members = (standard) ? null : this.codec.members(type.getType());
 		return (members != null) ? objectSchema(type, members, depth) : polymorphicSchema(raw);
@@ -169,7 +169,7 @@ final class TypeSchemas {
 	}
 
 	private ObjectNode memberSchema(PayloadMember member, int depth) {
-		ObjectNode schema = describe(ResolvableType.forType(member.type()), depth);
+		ObjectNode schema = schemaOf(ResolvableType.forType(member.type()), depth);
 		if (member.description() != null) {
 			schema.put("description", member.description());
 		}

@@ -27,14 +27,14 @@ final class ValidatorOutages {
 			"org.springframework.web.client.HttpServerErrorException",
 			"org.springframework.web.client.ResourceAccessException", RetryLaterException.class.getName());
 
-	private static final int MAX_CAUSES = 20;
+	private static final int MAX_CAUSE_CHAIN_LENGTH = 20;
 
 	private ValidatorOutages() {
 	}
 
 	static boolean isOutage(Throwable failure) {
 		return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-			.limit(MAX_CAUSES)
+			.limit(MAX_CAUSE_CHAIN_LENGTH)
 			.flatMap((cause) -> Stream.<Class<?>>iterate(cause.getClass(), Objects::nonNull, Class::getSuperclass))
 			.anyMatch((type) -> OUTAGE_EXCEPTION_NAMES.contains(type.getName()));
 	}

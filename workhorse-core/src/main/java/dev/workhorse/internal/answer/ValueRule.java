@@ -20,7 +20,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 record ValueRule(JsonNode schema) {
 
 	/** The max number of members or choices that a message lists. */
-	private static final int MAX_LISTED = 20;
+	private static final int MAX_ITEMS_IN_MESSAGE = 20;
 
 	private static final Pattern INTEGER = Pattern.compile("-?(0|[1-9]\\d{0,999})");
 
@@ -46,7 +46,7 @@ record ValueRule(JsonNode schema) {
 		};
 	}
 
-	String expected() {
+	String describeExpectedValue() {
 		if (this.schema.has("enum")) {
 			return joinTruncated(" or ",
 					elements(this.schema.path("enum")).filter((choice) -> !choice.isNull()).map(JsonNode::toString));
@@ -55,7 +55,7 @@ record ValueRule(JsonNode schema) {
 			case "boolean" -> "true or false";
 			case "integer" -> "a whole number";
 			case "number" -> "a number such as 12.50";
-			case "string" -> format().map(TextFormat::expected).orElse("text");
+			case "string" -> format().map(TextFormat::describeWithExample).orElse("text");
 			case "array" -> "a list";
 			case "object" -> (this.schema.path("properties").isEmpty()) ? "an object"
 					: "an object with the members " + joinTruncated(", ",
@@ -106,15 +106,15 @@ record ValueRule(JsonNode schema) {
 
 	private static String describeMember(Map.Entry<String, JsonNode> member) {
 		return (member.getValue().has("enum"))
-				? "%s (%s)".formatted(member.getKey(), new ValueRule(member.getValue()).expected()) : member.getKey();
+				? "%s (%s)".formatted(member.getKey(), new ValueRule(member.getValue()).describeExpectedValue()) : member.getKey();
 	}
 
 	private static String joinTruncated(String separator, Stream<String> texts) {
 		List<String> all = texts.toList();
-		if (all.size() <= MAX_LISTED) {
+		if (all.size() <= MAX_ITEMS_IN_MESSAGE) {
 			return String.join(separator, all);
 		}
-		return String.join(separator, all.subList(0, MAX_LISTED)) + separator + (all.size() - MAX_LISTED) + " more";
+		return String.join(separator, all.subList(0, MAX_ITEMS_IN_MESSAGE)) + separator + (all.size() - MAX_ITEMS_IN_MESSAGE) + " more";
 	}
 
 	static Stream<JsonNode> elements(JsonNode array) {

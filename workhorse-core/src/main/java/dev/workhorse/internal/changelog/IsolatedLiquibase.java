@@ -67,7 +67,7 @@ public final class IsolatedLiquibase {
 			runOnNewThread(LIBRARY_CLASS_LOADER, () -> new LiquibaseUpdate(run, connection).call());
 			return;
 		}
-		ClassLoader copy = takeCopy();
+		ClassLoader copy = takeOrCreateClassLoader();
 		try {
 			runOnNewThread(copy,
 					() -> ((Callable<?>) copy.loadClass(LiquibaseClassLoader.UPDATE_CLASS_NAME)
@@ -79,7 +79,7 @@ public final class IsolatedLiquibase {
 		}
 	}
 
-	private static ClassLoader takeCopy() {
+	private static ClassLoader takeOrCreateClassLoader() {
 		for (SoftReference<ClassLoader> idle = idleClassLoaders.poll(); idle != null; idle = idleClassLoaders.poll()) {
 			ClassLoader copy = idle.get();
 			if (copy != null) {

@@ -21,7 +21,7 @@ public abstract class CrashHook {
 	/**
 	 * Apply this hook to the jobs that the given code runs on this thread.
 	 */
-	public final int during(IntSupplier work) {
+	public final int runWithHookInstalled(IntSupplier work) {
 		CrashHook outer = OF_THREAD.get();
 		OF_THREAD.set(this);
 		try {

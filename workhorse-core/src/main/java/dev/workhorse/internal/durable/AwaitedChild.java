@@ -58,7 +58,7 @@ record AwaitedChild(Child child, boolean live, @Nullable String result, long res
 	 * ended. If the parent has already waited for every one of them, the timeout of that
 	 * earlier wait applies instead of the given one.
 	 */
-	static WaitRequest request(List<AwaitedChild> live, @Nullable Duration timeout, @Nullable Duration recheck) {
+	static WaitRequest waitRequestFor(List<AwaitedChild> live, @Nullable Duration timeout, @Nullable Duration recheck) {
 		Instant earliest = live.stream()
 			.map(AwaitedChild::until)
 			.filter(Objects::nonNull)

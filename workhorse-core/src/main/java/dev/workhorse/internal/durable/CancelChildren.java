@@ -22,7 +22,7 @@ public final class CancelChildren {
 	private static final SqlStatement TAKE_ENDED_PARENTS = SqlStatement.load(CancelChildren.class,
 			"take-ended-parents.sql");
 
-	private static final int MAX_PARENTS = 100;
+	private static final int MAX_PARENTS_PER_QUERY = 100;
 
 	private CancelChildren() {
 	}
@@ -49,7 +49,7 @@ public final class CancelChildren {
 	 */
 	public static void cancelChildrenOfEndedParents(SchemaJdbc jdbc) {
 		jdbc.inTransaction(() -> {
-			List<UUID> parents = jdbc.query(TAKE_ENDED_PARENTS, new MapSqlParameterSource("max_rows", MAX_PARENTS),
+			List<UUID> parents = jdbc.query(TAKE_ENDED_PARENTS, new MapSqlParameterSource("max_rows", MAX_PARENTS_PER_QUERY),
 					(row, index) -> row.getObject("job_id", UUID.class));
 			cancelChildrenOf(jdbc, parents);
 			return parents;

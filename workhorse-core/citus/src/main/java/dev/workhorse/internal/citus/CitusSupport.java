@@ -69,7 +69,7 @@ public final class CitusSupport implements DistributedSchemas {
 			Installation.lock(jdbc.template(), schema);
 			Installation.allowChanges(jdbc.template());
 			Distribution.upgrade(jdbc.template(), schema, JobSchema.VERSION);
-			return Installation.apply(jdbc.template(), schema);
+			return Installation.applyPendingChanges(jdbc.template(), schema);
 		});
 		verifyShardAccess(jdbc);
 	}
@@ -91,7 +91,7 @@ public final class CitusSupport implements DistributedSchemas {
 	@Override
 	public void migrate(DataSource dataSource, String schema) {
 		SchemaJdbc jdbc = new SchemaJdbc(dataSource, schema);
-		int changes = changeSchemaInTransaction(jdbc, () -> Installation.apply(jdbc.template(), schema));
+		int changes = changeSchemaInTransaction(jdbc, () -> Installation.applyPendingChanges(jdbc.template(), schema));
 		if (changes > 0) {
 			logger.info("Prepared distributed schema '{}' with {} changes", schema, changes);
 		}
@@ -112,7 +112,7 @@ public final class CitusSupport implements DistributedSchemas {
 	@Override
 	public void validate(DataSource dataSource, String schema) {
 		SchemaJdbc jdbc = new SchemaJdbc(dataSource, schema);
-		if (!jdbc.inTransaction(() -> Installation.pending(jdbc.template(), schema)).isEmpty()) {
+		if (!jdbc.inTransaction(() -> Installation.pendingChanges(jdbc.template(), schema)).isEmpty()) {
 			throw new SchemaException(("Distributed schema '%s' lacks the functions of this release; "
 					+ "set workhorse.schema.mode=migrate, or call CitusSchemas.distribute as its owner")
 				.formatted(schema), null);

@@ -36,7 +36,7 @@ final class FunctionForm implements StatementForm {
 				// distributed one, so check again at the next statement.
 				return statement.inSchema(this.schema);
 			}
-			form = Distribution.isDistributed(jdbc, this.schema) ? asFunctionCalls(functions.writers())
+			form = Distribution.isDistributed(jdbc, this.schema) ? asFunctionCalls(functions.writeOrLockPattern())
 					: (plain, connection) -> plain.inSchema(this.schema);
 			this.detectedForm = form;
 		}

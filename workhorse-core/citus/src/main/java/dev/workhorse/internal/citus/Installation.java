@@ -75,7 +75,7 @@ final class Installation {
 
 	private final Set<String> installedFunctionHashes;
 
-	private final List<String> changes = new ArrayList<>();
+	private final List<String> pendingStatements = new ArrayList<>();
 
 	private Installation(JdbcTemplate jdbc, String schema) {
 		this.jdbc = jdbc;
@@ -97,10 +97,10 @@ final class Installation {
 	/**
 	 * Apply the pending changes under an advisory lock, and return their number.
 	 */
-	static int apply(JdbcTemplate jdbc, String schema) {
+	static int applyPendingChanges(JdbcTemplate jdbc, String schema) {
 		lock(jdbc, schema);
 		allowChanges(jdbc);
-		List<String> changes = pending(jdbc, schema);
+		List<String> changes = pendingChanges(jdbc, schema);
 		changes.forEach(jdbc::execute);
 		return changes.size();
 	}
@@ -109,7 +109,7 @@ final class Installation {
 		jdbc.queryForList("select pg_advisory_xact_lock(hashtextextended(?, 0))", "workhorse functions of " + schema);
 	}
 
-	static List<String> pending(JdbcTemplate jdbc, String schema) {
+	static List<String> pendingChanges(JdbcTemplate jdbc, String schema) {
 		return new Installation(jdbc, schema).findPendingChanges();
 	}
 
@@ -123,33 +123,33 @@ final class Installation {
 		SchemaFunctions functions = new SchemaFunctions(this.jdbc, this.schema);
 		ShardNames names = new ShardNames(this.schema, shards, queryAsMap(FIND_VIEWS), functions);
 		ShardFunctions writer = new ShardFunctions(names);
-		for (SchemaFunctions.Stored function : functions.all()) {
+		for (SchemaFunctions.StoredFunction function : functions.all()) {
 			if (localFunctions.contains(function.name())) {
 				// Create the function again, because Citus could not copy it to the data
 				// nodes when it was first created.
-				this.changes.add(function.definition());
+				this.pendingStatements.add(function.definition());
 			}
 			// Skip "security definer" functions: shards do not need them, and everyone
 			// could execute a copy.
 			if (names.isCopied(function.name()) && !function.runsAsOwner()) {
-				addIfNotInstalled(function.trigger() ? writer.adaptTrigger(function) : writer.copy(function));
+				addIfNotInstalled(function.trigger() ? writer.adaptTrigger(function) : writer.copyForShards(function));
 			}
 
 		}
-		this.changes.addAll(this.jdbc.queryForList(BUILD_REVOKE_STATEMENTS, String.class, this.schema,
+		this.pendingStatements.addAll(this.jdbc.queryForList(BUILD_REVOKE_STATEMENTS, String.class, this.schema,
 				localFunctions.toArray(String[]::new)));
 		addIfNotInstalled(writer.terminateSessionFunction());
 		for (SqlStatement statement : Statements.ALL) {
-			addIfNotInstalled(StatementFunction.of(statement, this.jdbc, this.schema).define(names));
+			addIfNotInstalled(StatementFunction.of(statement, this.jdbc, this.schema).generateFunction(names));
 		}
 		addIdentityColumnTriggers(names, writer);
 		addChangelogReplicaIdentity();
-		return this.changes;
+		return this.pendingStatements;
 	}
 
 	private void addIfNotInstalled(GeneratedFunction function) {
 		if (!this.installedFunctionHashes.contains(function.hash())) {
-			this.changes.add(function.sql());
+			this.pendingStatements.add(function.sql());
 		}
 	}
 
@@ -160,7 +160,7 @@ final class Installation {
 			String function = "fill_" + table + "_" + column;
 			addIfNotInstalled(writer.identityTriggerFunction(function, column, row.getString("sequence")));
 			if (!row.getBoolean("has_trigger")) {
-				this.changes.add("create trigger %s before insert on %s.%s for each row execute function %s()"
+				this.pendingStatements.add("create trigger %s before insert on %s.%s for each row execute function %s()"
 					.formatted(ShardNames.PREFIX + column, SchemaName.inSql(this.schema), table,
 							names.generatedFunctionName(function)));
 			}
@@ -174,7 +174,7 @@ final class Installation {
 		String table = SchemaName.inSql(this.schema) + ".databasechangelog";
 		if (queryIsTrue(LACKS_REPLICA_IDENTITY + " and has_table_privilege(to_regclass(?), 'select')", table, table)
 				&& queryIsTrue("select bool_and(author = 'workhorse') from " + table)) {
-			this.changes.add("alter table " + table + " replica identity full");
+			this.pendingStatements.add("alter table " + table + " replica identity full");
 		}
 	}
 

@@ -37,11 +37,11 @@ final class SchemaFunctions {
 			order by oid
 			""";
 
-	private final List<Stored> functions;
+	private final List<StoredFunction> functions;
 
 	SchemaFunctions(JdbcTemplate jdbc, String schema) {
 		this.functions = jdbc.query(FIND_FUNCTIONS,
-				(row, index) -> new Stored(row.getString("proname"), row.getString("prosrc"),
+				(row, index) -> new StoredFunction(row.getString("proname"), row.getString("prosrc"),
 						row.getString("definition"), row.getBoolean("is_trigger"), row.getBoolean("prosecdef")),
 				schema, OWN_NAMES.toArray(String[]::new));
 	}
@@ -50,7 +50,7 @@ final class SchemaFunctions {
 		return this.functions.isEmpty();
 	}
 
-	List<Stored> all() {
+	List<StoredFunction> all() {
 		return this.functions;
 	}
 
@@ -58,7 +58,7 @@ final class SchemaFunctions {
 	 * Return a pattern that matches SQL that writes or locks, directly or through a
 	 * function.
 	 */
-	Pattern writers() {
+	Pattern writeOrLockPattern() {
 		return Pattern.compile(WRITE_OR_LOCK_REGEX + "|" + regexForCallsTo(containingOrCalling(WRITE_OR_LOCK_REGEX)));
 	}
 
@@ -69,7 +69,7 @@ final class SchemaFunctions {
 	Set<String> containingOrCalling(String regex) {
 		// Overloaded functions share a name, so concatenate their code.
 		Map<String, String> code = this.functions.stream()
-			.collect(Collectors.toMap(Stored::name, (function) -> SqlText.withoutComments(function.definition()),
+			.collect(Collectors.toMap(StoredFunction::name, (function) -> SqlText.withoutComments(function.definition()),
 					(first, second) -> first + "\n" + second));
 		Set<String> names = new HashSet<>();
 		Set<String> found = functionsMatching(regex, code);
@@ -98,7 +98,7 @@ final class SchemaFunctions {
 	 * @param trigger whether it is a trigger's function
 	 * @param runsAsOwner whether it has the rights of its owner instead of its caller
 	 */
-	record Stored(String name, String body, String definition, boolean trigger, boolean runsAsOwner) {
+	record StoredFunction(String name, String body, String definition, boolean trigger, boolean runsAsOwner) {
 
 	}
 

@@ -21,7 +21,7 @@ final class ShardFunctions {
 	 * name across releases, so running nodes use the new code as soon as a migration
 	 * replaces it, as they do without Citus.
 	 */
-	GeneratedFunction copy(SchemaFunctions.Stored function) {
+	GeneratedFunction copyForShards(SchemaFunctions.StoredFunction function) {
 		String header = header(function);
 		int result = header.indexOf("\n RETURNS ");
 		String parameters = this.names.rewriteParameters(header.substring(header.indexOf('('), result));
@@ -34,7 +34,7 @@ final class ShardFunctions {
 	 * Rewrite a trigger function in place so that it works on shards. The original source
 	 * is kept for tables that are not shards, such as those of a restored dump.
 	 */
-	GeneratedFunction adaptTrigger(SchemaFunctions.Stored function) {
+	GeneratedFunction adaptTrigger(SchemaFunctions.StoredFunction function) {
 		String source = function.body();
 		if (source.contains(ORIGINAL_SOURCE_START)) {
 			source = source.substring(source.indexOf(ORIGINAL_SOURCE_START) + ORIGINAL_SOURCE_START.length(),
@@ -46,7 +46,7 @@ final class ShardFunctions {
 						+ ORIGINAL_SOURCE_START + source + ORIGINAL_SOURCE_END);
 	}
 
-	private static String header(SchemaFunctions.Stored function) {
+	private static String header(SchemaFunctions.StoredFunction function) {
 		String definition = function.definition();
 		return definition.substring("CREATE OR REPLACE FUNCTION ".length(), definition.indexOf("\nAS $"));
 	}

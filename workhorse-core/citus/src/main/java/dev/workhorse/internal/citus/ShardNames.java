@@ -35,23 +35,23 @@ final class ShardNames {
 
 	private final String schemaPrefix;
 
-	private final Map<String, String> shards;
+	private final Map<String, String> shardNamesByTable;
 
-	private final Map<String, String> views;
+	private final Map<String, String> viewDefinitionsByName;
 
 	private final Set<String> copiedFunctions;
 
 	/**
 	 * Create a SQL rewriter for the schema of one job store.
-	 * @param shards the qualified name of each table's shard
-	 * @param views the query of each view
+	 * @param shardNamesByTable the qualified name of each table's shard
+	 * @param viewDefinitionsByName the query of each view
 	 */
-	ShardNames(String schema, Map<String, String> shards, Map<String, String> views, SchemaFunctions functions) {
+	ShardNames(String schema, Map<String, String> shardNamesByTable, Map<String, String> viewDefinitionsByName, SchemaFunctions functions) {
 		this.schemaPrefix = SchemaName.inSql(schema) + ".";
-		this.shards = shards;
-		this.views = views;
-		this.copiedFunctions = functions.containingOrCalling(String.join("|", regexForAnyOf(shards.keySet()),
-				regexForAnyOf(views.keySet()), TERMINATE_BACKEND_FUNCTION));
+		this.shardNamesByTable = shardNamesByTable;
+		this.viewDefinitionsByName = viewDefinitionsByName;
+		this.copiedFunctions = functions.containingOrCalling(String.join("|", regexForAnyOf(shardNamesByTable.keySet()),
+				regexForAnyOf(viewDefinitionsByName.keySet()), TERMINATE_BACKEND_FUNCTION));
 	}
 
 	private String regexForAnyOf(Set<String> relations) {
@@ -72,11 +72,11 @@ final class ShardNames {
 	 * only.
 	 */
 	String rewriteParameters(String parameters) {
-		return parameters.replaceAll(regexForAnyOf(this.shards.keySet()), "anyelement")
+		return parameters.replaceAll(regexForAnyOf(this.shardNamesByTable.keySet()), "anyelement")
 			.replace("anyelement[]", "anyarray");
 	}
 
-	String inStatement(String sql) {
+	String rewriteStatement(String sql) {
 		return SqlText.rewriteCode(sql, (code) -> rewrite(code, SqlStatement.DEFAULT_SCHEMA + "."));
 	}
 
@@ -91,7 +91,7 @@ final class ShardNames {
 		return names.matcher(sql).replaceAll((match) -> {
 			String precedingKeyword = match.group(1);
 			String name = match.group(2);
-			boolean relation = this.shards.containsKey(name) || this.views.containsKey(name);
+			boolean relation = this.shardNamesByTable.containsKey(name) || this.viewDefinitionsByName.containsKey(name);
 			boolean needsAlias = relation && precedingKeyword != null
 					&& !ALIAS.matcher(sql).region(match.end(), sql.length()).lookingAt();
 			return Matcher.quoteReplacement(
@@ -100,11 +100,11 @@ final class ShardNames {
 	}
 
 	private String nameOnShard(String name) {
-		String view = this.views.get(name);
+		String view = this.viewDefinitionsByName.get(name);
 		if (view != null) {
 			return "(" + rewriteFunctionBody(view) + ")";
 		}
-		return this.shards.getOrDefault(name, isCopied(name) ? generatedFunctionName(name) : this.schemaPrefix + name);
+		return this.shardNamesByTable.getOrDefault(name, isCopied(name) ? generatedFunctionName(name) : this.schemaPrefix + name);
 	}
 
 }

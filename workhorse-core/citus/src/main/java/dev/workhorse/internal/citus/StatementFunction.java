@@ -43,7 +43,7 @@ final class StatementFunction {
 	private static final String WORKER_PLANNER_SETTINGS = "set enable_seqscan = off set enable_bitmapscan = off "
 			+ "set jit = off set plan_cache_mode = force_generic_plan";
 
-	private static final Pattern WORKER_PATH = Pattern.compile("/(worker|maintenance|recurring)/");
+	private static final Pattern BACKGROUND_SQL_PATH = Pattern.compile("/(worker|maintenance|recurring)/");
 
 	/**
 	 * Replacements for type names that the driver reports, but that a function's result
@@ -68,7 +68,7 @@ final class StatementFunction {
 	private StatementFunction(SqlStatement statement, JdbcTemplate jdbc, String schema) {
 		this.statement = statement;
 		for (SqlStatement step : statement.inSchema(schema).steps()) {
-			PreparedStatementCallback<Boolean> describe = (prepared) -> describe(step, prepared);
+			PreparedStatementCallback<Boolean> describe = (prepared) -> recordParametersAndColumns(step, prepared);
 			this.returnsRows = Objects.requireNonNull(jdbc.execute(step.text(), describe));
 		}
 		this.parameters = this.placeholders.stream().distinct().toList();
@@ -79,7 +79,7 @@ final class StatementFunction {
 	 * file), and use its columns as the function's result.
 	 * @return whether the step returns rows
 	 */
-	private boolean describe(SqlStatement step, PreparedStatement prepared) throws SQLException {
+	private boolean recordParametersAndColumns(SqlStatement step, PreparedStatement prepared) throws SQLException {
 		ParameterMetaData types = prepared.getParameterMetaData();
 		for (int index = 0; index < step.parameters().size(); index++) {
 			this.placeholders.add(new NameAndType(step.parameters().get(index), types.getParameterTypeName(index + 1)));
@@ -128,9 +128,9 @@ final class StatementFunction {
 				joinOutputColumns((column) -> " " + column.type()));
 	}
 
-	GeneratedFunction define(ShardNames names) {
+	GeneratedFunction generateFunction(ShardNames names) {
 		Iterator<NameAndType> next = this.placeholders.iterator();
-		List<String> steps = SqlText.statements(names.inStatement(Pattern.compile("\\?")
+		List<String> steps = SqlText.statements(names.rewriteStatement(Pattern.compile("\\?")
 			.matcher(this.statement.text())
 			.replaceAll((placeholder) -> "\\$" + (this.parameters.indexOf(next.next()) + 2))));
 		String sql = steps.get(steps.size() - 1);
@@ -146,7 +146,7 @@ final class StatementFunction {
 		String run = this.returnsRows
 				? "for %s in\n%s\nloop return next; end loop;".formatted(joinOutputColumns((column) -> ""), sql)
 				: sql + ";\nget diagnostics out_0 = row_count; return next;";
-		String settings = WORKER_PATH.matcher(this.statement.path()).find() ? WORKER_PLANNER_SETTINGS : "";
+		String settings = BACKGROUND_SQL_PATH.matcher(this.statement.path()).find() ? WORKER_PLANNER_SETTINGS : "";
 		return new GeneratedFunction(
 				names.generatedFunctionName(name()) + signature() + " language plpgsql " + settings,
 				"#variable_conflict use_column\nbegin\n" + locks + run + "\nend");

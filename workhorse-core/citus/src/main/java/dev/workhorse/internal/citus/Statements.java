@@ -18,22 +18,22 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
  */
 final class Statements {
 
-	private static final String ROOT = "dev/workhorse/internal/";
+	private static final String SQL_RESOURCE_ROOT = "dev/workhorse/internal/";
 
-	static final List<SqlStatement> ALL = find();
+	static final List<SqlStatement> ALL = findOnClasspath();
 
 	private Statements() {
 	}
 
-	private static List<SqlStatement> find() {
+	private static List<SqlStatement> findOnClasspath() {
 		try {
 			String known = new ClassPathResource("read-clock.sql", SqlStatement.class).getURL().toString();
-			String core = known.substring(0, known.lastIndexOf(ROOT));
+			String core = known.substring(0, known.lastIndexOf(SQL_RESOURCE_ROOT));
 			Set<String> paths = new TreeSet<>(Set.of(CitusSupport.PROBE.path()));
 			for (Resource file : new PathMatchingResourcePatternResolver(SqlStatement.class.getClassLoader())
-				.getResources(core + ROOT + "**/*.sql")) {
+				.getResources(core + SQL_RESOURCE_ROOT + "**/*.sql")) {
 				String url = file.getURL().toString();
-				paths.add(url.substring(url.lastIndexOf(ROOT)));
+				paths.add(url.substring(url.lastIndexOf(SQL_RESOURCE_ROOT)));
 			}
 			return paths.stream().filter((path) -> !path.endsWith(".part.sql")).map(SqlStatement::read).toList();
 		}

@@ -42,17 +42,17 @@ final class FixtureTemplate extends JdbcTemplate {
 
 	@Override
 	public int update(String sql) {
-		return goesToShard(sql) ? this.owner.update(this.names.inStatement(sql)) : super.update(sql);
+		return goesToShard(sql) ? this.owner.update(this.names.rewriteStatement(sql)) : super.update(sql);
 	}
 
 	@Override
 	public int update(String sql, PreparedStatementSetter values) {
-		return goesToShard(sql) ? this.owner.update(this.names.inStatement(sql), values) : super.update(sql, values);
+		return goesToShard(sql) ? this.owner.update(this.names.rewriteStatement(sql), values) : super.update(sql, values);
 	}
 
 	@Override
 	public <T> T query(String sql, PreparedStatementSetter values, ResultSetExtractor<T> rows) {
-		return goesToShard(sql) ? this.owner.query(this.names.inStatement(sql), values, rows)
+		return goesToShard(sql) ? this.owner.query(this.names.rewriteStatement(sql), values, rows)
 				: super.query(sql, values, rows);
 	}
 

@@ -104,7 +104,7 @@ public final class ManualLeases extends Loop {
 		boolean runsAgain = false;
 		for (Attempt attempt : this.owned.all()) {
 			if (attempt.hasCrashedOnThisThread()) {
-				attempt.steps().effects().storeDeferred();
+				attempt.steps().effects().storeDeferredEffects();
 				synchronized (this.renewalLock) {
 					this.leases.expire(attempt.lease());
 					runsAgain |= !this.leases.recover(List.of(attempt.lease())).isEmpty();
