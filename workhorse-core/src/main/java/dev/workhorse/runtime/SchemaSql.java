@@ -21,7 +21,7 @@ public final class SchemaSql {
 	 * @throws IllegalArgumentException if the name is not a lower-case identifier
 	 */
 	public static String create(String schema) {
-		return SchemaScripts.create(schema);
+		return SchemaScripts.creationSql(schema);
 	}
 
 	/**

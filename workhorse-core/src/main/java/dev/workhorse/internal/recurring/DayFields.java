@@ -37,11 +37,11 @@ final class DayFields {
 
 	private final Recurrence recurrence;
 
-	private final List<String> fields;
+	private final List<String> cronFields;
 
 	private DayFields(Recurrence recurrence, List<String> fields) {
 		this.recurrence = recurrence;
-		this.fields = fields;
+		this.cronFields = fields;
 	}
 
 	/**
@@ -52,12 +52,12 @@ final class DayFields {
 	static @Nullable DayFields ifBothAreSet(Recurrence recurrence) {
 		String cron = recurrence.cron();
 		List<String> fields = (cron != null) ? List.of(cron.strip().split("\\s+")) : List.of();
-		boolean both = fields.size() > DAY_OF_WEEK_INDEX && isSet(fields.get(DAY_OF_MONTH_INDEX))
-				&& isSet(fields.get(DAY_OF_WEEK_INDEX));
+		boolean both = fields.size() > DAY_OF_WEEK_INDEX && isRestricted(fields.get(DAY_OF_MONTH_INDEX))
+				&& isRestricted(fields.get(DAY_OF_WEEK_INDEX));
 		return (both) ? new DayFields(recurrence, fields) : null;
 	}
 
-	private static boolean isSet(String field) {
+	private static boolean isRestricted(String field) {
 		return !field.equals("*") && !field.equals("?");
 	}
 
@@ -66,9 +66,9 @@ final class DayFields {
 	 * both. A deliberate combination picks a weekday from a range of days, as in
 	 * {@code 1-7 * MON}, and so matches in every month.
 	 */
-	boolean lookUnintended() {
+	boolean skipsSomeMonths() {
 		Recurrence ofMonth = dayOfMonthRecurrence();
-		Recurrence ofWeek = Recurrence.cron("0 0 0 * * " + this.fields.get(DAY_OF_WEEK_INDEX));
+		Recurrence ofWeek = Recurrence.cron("0 0 0 * * " + this.cronFields.get(DAY_OF_WEEK_INDEX));
 		return matchingDays(ofMonth, SAMPLE_MONTHS.get(0)).cardinality() < MAX_DAYS_IN_MONTH && SAMPLE_MONTHS.stream()
 			.anyMatch((month) -> !matchingDays(ofMonth, month).intersects(matchingDays(ofWeek, month)));
 	}
@@ -77,7 +77,7 @@ final class DayFields {
 	 * Build the warning's text: the next three run dates, and two expressions that
 	 * together run when either field matches.
 	 */
-	String explain(Instant now) {
+	String describeSkippedMonths(Instant now) {
 		Recurrence endless = Recurrence.cron(Objects.requireNonNull(this.recurrence.cron())).zone(zone());
 		List<LocalDate> next = Stream.iterate(endless.next(now), (time) -> endless.next(endOfDay(time)))
 			.limit(3)
@@ -111,7 +111,7 @@ final class DayFields {
 	 * @return the field, or {@code null} if those days differ from month to month
 	 */
 	private @Nullable String unmatchedDaysOfMonth() {
-		if (this.fields.get(DAY_OF_MONTH_INDEX).contains("L") || this.fields.get(DAY_OF_MONTH_INDEX).contains("W")) {
+		if (this.cronFields.get(DAY_OF_MONTH_INDEX).contains("L") || this.cronFields.get(DAY_OF_MONTH_INDEX).contains("W")) {
 			return null;
 		}
 		BitSet others = matchingDays(dayOfMonthRecurrence(), SAMPLE_MONTHS.get(0));
@@ -127,13 +127,13 @@ final class DayFields {
 	}
 
 	private String cronWithField(int index, String field) {
-		List<String> changed = new ArrayList<>(this.fields);
+		List<String> changed = new ArrayList<>(this.cronFields);
 		changed.set(index, field);
 		return String.join(" ", changed);
 	}
 
 	private Recurrence dayOfMonthRecurrence() {
-		return Recurrence.cron("0 0 0 " + this.fields.get(DAY_OF_MONTH_INDEX) + " * *");
+		return Recurrence.cron("0 0 0 " + this.cronFields.get(DAY_OF_MONTH_INDEX) + " * *");
 	}
 
 	private static BitSet matchingDays(Recurrence atMidnight, YearMonth month) {

@@ -96,11 +96,11 @@ record DueJob(String name, JobDefinition job, @Nullable String occurrence, Tick 
 	 * next run counts. Returns {@code null} if that is not known yet, as when a run
 	 * starts now.
 	 */
-	@Nullable Instant endedAt() {
-		return (starts()) ? null : this.tick.endedAt();
+	@Nullable Instant fixedDelayCountsFrom() {
+		return (startsJob()) ? null : this.tick.endedAt();
 	}
 
-	boolean starts() {
+	boolean startsJob() {
 		return this.outcome == OccurrenceOutcome.STARTED || this.outcome == OccurrenceOutcome.CAUGHT_UP;
 	}
 

@@ -22,13 +22,13 @@ final class PlannedTimes {
 	 */
 	static void requireAtLeastOneRun(Recurrence recurrence) {
 		Instant from = recurrence.from();
-		if (from != null && first(recurrence, from).isEmpty()) {
+		if (from != null && firstAtOrAfter(recurrence, from).isEmpty()) {
 			throw new InvalidRequestException("until", "at or after the first planned time",
 					"%s, so %s never runs".formatted(recurrence.until(), recurrence));
 		}
 	}
 
-	static Optional<Instant> first(Recurrence recurrence, Instant from) {
+	static Optional<Instant> firstAtOrAfter(Recurrence recurrence, Instant from) {
 		return (recurrence.fixedDelay() != null) ? Optional.of(from) : recurrence.findNext(from.minusNanos(1));
 	}
 
@@ -37,7 +37,7 @@ final class PlannedTimes {
 	 * fixed delay, this is when to check whether its last run has ended.
 	 * @return the time, or {@code null} if the schedule has ended
 	 */
-	static @Nullable Instant upcoming(Recurrence recurrence, Instant now) {
+	static @Nullable Instant nextDueTime(Recurrence recurrence, Instant now) {
 		if (recurrence.fixedDelay() == null) {
 			return recurrence.findNext(now).orElse(null);
 		}
@@ -45,7 +45,7 @@ final class PlannedTimes {
 		if (from != null && from.isAfter(now)) {
 			return from;
 		}
-		return (includes(recurrence, now)) ? now : null;
+		return (isBetweenStartAndEnd(recurrence, now)) ? now : null;
 	}
 
 	/**
@@ -57,8 +57,8 @@ final class PlannedTimes {
 	 */
 	static @Nullable Instant firstTimeIfJustPassed(Recurrence recurrence, Instant now) {
 		return Optional.ofNullable(recurrence.from())
-			.filter((from) -> includes(recurrence, now))
-			.flatMap((from) -> first(recurrence, from))
+			.filter((from) -> isBetweenStartAndEnd(recurrence, now))
+			.flatMap((from) -> firstAtOrAfter(recurrence, from))
 			.filter((first) -> !first.isAfter(now) && first.isAfter(now.minus(DueJob.LATE_THRESHOLD)))
 			.orElse(null);
 	}
@@ -66,7 +66,7 @@ final class PlannedTimes {
 	/**
 	 * Whether a time lies between the schedule's start and end, both inclusive.
 	 */
-	static boolean includes(Recurrence recurrence, Instant time) {
+	static boolean isBetweenStartAndEnd(Recurrence recurrence, Instant time) {
 		Instant from = recurrence.from();
 		Instant until = recurrence.until();
 		return (from == null || !time.isBefore(from)) && (until == null || !time.isAfter(until));
@@ -76,7 +76,7 @@ final class PlannedTimes {
 	 * Return the latest planned time that is not after {@code now}. This is a binary
 	 * search, because millions of planned times may have passed since the first.
 	 */
-	static Instant latest(Recurrence recurrence, Instant first, Instant now) {
+	static Instant latestDueTime(Recurrence recurrence, Instant first, Instant now) {
 		Instant latest = first;
 		Instant end = now;
 		while (nextUpTo(recurrence, latest, now).isPresent()) {

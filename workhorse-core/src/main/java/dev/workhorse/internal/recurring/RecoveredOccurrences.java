@@ -29,7 +29,7 @@ public final class RecoveredOccurrences {
 	private static final SqlStatement RELEASE_OCCURRENCES = SqlStatement.load(RecoveredOccurrences.class,
 			"release-occurrences.sql");
 
-	private static final String RELEASE_LOCK_NAME = "release of occurrences";
+	private static final String UNBLOCK_LOCK_NAME = "release of occurrences";
 
 	private RecoveredOccurrences() {
 	}
@@ -39,7 +39,7 @@ public final class RecoveredOccurrences {
 	 * that forbids overlapping runs.
 	 * @return whether any job was blocked
 	 */
-	public static boolean block(SchemaJdbc jdbc, List<UUID> jobIds) {
+	public static boolean blockToPreventOverlap(SchemaJdbc jdbc, List<UUID> jobIds) {
 		return jdbc.update(HOLD_OCCURRENCES, new MapSqlParameterSource("ids", SqlArrays.uuid(jobIds))) > 0;
 	}
 
@@ -48,17 +48,17 @@ public final class RecoveredOccurrences {
 	 * or redriven run. Uses a new transaction.
 	 * @return the queues of the released jobs
 	 */
-	public static List<String> release(SchemaJdbc jdbc) {
-		return jdbc.inTransaction(() -> releaseInTransaction(jdbc));
+	public static List<String> unblockNextRuns(SchemaJdbc jdbc) {
+		return jdbc.inTransaction(() -> unblockNextRunsInTransaction(jdbc));
 	}
 
 	/**
-	 * Like {@link #release}, but in the current transaction. In an ordered queue, no
+	 * Like {@link #unblockNextRuns}, but in the current transaction. In an ordered queue, no
 	 * later job of the same concurrency key can then overtake a run that this transaction
 	 * has just retried or redriven.
 	 */
-	public static List<String> releaseInTransaction(SchemaJdbc jdbc) {
-		return jdbc.tryLock(RELEASE_LOCK_NAME)
+	public static List<String> unblockNextRunsInTransaction(SchemaJdbc jdbc) {
+		return jdbc.tryLock(UNBLOCK_LOCK_NAME)
 				? jdbc.query(RELEASE_OCCURRENCES, new MapSqlParameterSource(), (row, index) -> row.getString("queue"))
 				: List.of();
 	}
@@ -68,8 +68,8 @@ public final class RecoveredOccurrences {
 	 * current transaction ends, so that the transaction can start new runs without an
 	 * overlap.
 	 */
-	public static void preventReleases(SchemaJdbc jdbc) {
-		jdbc.holdOff(RELEASE_LOCK_NAME);
+	public static void preventUnblocking(SchemaJdbc jdbc) {
+		jdbc.holdOff(UNBLOCK_LOCK_NAME);
 	}
 
 }

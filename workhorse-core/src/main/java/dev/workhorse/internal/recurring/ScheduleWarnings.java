@@ -23,18 +23,18 @@ final class ScheduleWarnings {
 
 	private final Repeats checkedCronExpressions = new Repeats();
 
-	private final Once zoneNotices = new Once();
+	private final Once loggedZoneNotices = new Once();
 
 	/**
 	 * Check a schedule that a handler declares.
 	 * @param zoneChosen whether the schedule or the properties name a time zone
 	 */
-	void check(String name, Recurrence recurrence, boolean zoneChosen) {
-		checkZone(name, recurrence, zoneChosen);
-		checkDays(PrintableText.of(name), recurrence);
+	void warnIfSurprising(String name, Recurrence recurrence, boolean zoneChosen) {
+		logIfTiedToUtc(name, recurrence, zoneChosen);
+		warnIfMonthsSkipped(PrintableText.of(name), recurrence);
 	}
 
-	private static void checkZone(String name, Recurrence recurrence, boolean zoneChosen) {
+	private static void logIfTiedToUtc(String name, Recurrence recurrence, boolean zoneChosen) {
 		Instant next = (isTiedToUtc(recurrence, zoneChosen)) ? recurrence.findNext(Instant.now()).orElse(null) : null;
 		if (next != null) {
 			logger.info((recurrence.cron() != null)
@@ -52,13 +52,13 @@ final class ScheduleWarnings {
 				: recurrence.namesHour() && !zoneChosen;
 	}
 
-	private static void checkDays(Object name, Recurrence recurrence) {
+	private static void warnIfMonthsSkipped(Object name, Recurrence recurrence) {
 		DayFields days = DayFields.ifBothAreSet(recurrence);
-		if (days != null && days.lookUnintended()) {
+		if (days != null && days.skipsSomeMonths()) {
 			SetupWarnings.shared()
 				.report(SetupWarning.SKIPPED_MONTHS,
 						"Recurring job '{}' skips months: {}. If this is intended, set logging.level.{}=error", name,
-						days.explain(Instant.now()), SetupWarning.SKIPPED_MONTHS.loggerName());
+						days.describeSkippedMonths(Instant.now()), SetupWarning.SKIPPED_MONTHS.loggerName());
 		}
 	}
 
@@ -67,14 +67,14 @@ final class ScheduleWarnings {
 	 * expression, so each expression is checked once an hour, and the zone is explained
 	 * once. The schedule's name may identify a person, so it is logged but not stored.
 	 */
-	void checkUnlessRepeated(String name, Recurrence recurrence, boolean zoneChosen) {
+	void warnUnlessAlreadyChecked(String name, Recurrence recurrence, boolean zoneChosen) {
 		if (isTiedToUtc(recurrence, zoneChosen)
-				&& this.zoneNotices.isFirst((recurrence.cron() != null) ? "cron" : "every")) {
-			checkZone(name, recurrence, zoneChosen);
+				&& this.loggedZoneNotices.isFirst((recurrence.cron() != null) ? "cron" : "every")) {
+			logIfTiedToUtc(name, recurrence, zoneChosen);
 		}
 		if (DayFields.ifBothAreSet(recurrence) != null
 				&& this.checkedCronExpressions.count(String.valueOf(recurrence.cron())) == 0) {
-			checkDays(SetupWarnings.logOnly(PrintableText.of(name)), recurrence);
+			warnIfMonthsSkipped(SetupWarnings.logOnly(PrintableText.of(name)), recurrence);
 		}
 	}
 

@@ -32,7 +32,7 @@ record Tick(@Nullable Instant planned, Duration late, @Nullable Instant next, @N
 	 * job is deleted before a check has seen its end time, the delay counts from that
 	 * check, so this value limits how late the next run is.
 	 */
-	private static final Duration FIRST_CHECK_DELAY = Duration.ofMinutes(1);
+	private static final Duration FIRST_COMPLETION_CHECK_DELAY = Duration.ofMinutes(1);
 
 	/**
 	 * Decide whether a run is due, and when to check again, for a recurring job that
@@ -40,17 +40,17 @@ record Tick(@Nullable Instant planned, Duration late, @Nullable Instant next, @N
 	 */
 	static Tick of(ResultSet row, Recurrence recurrence) throws SQLException {
 		Duration delay = recurrence.fixedDelay();
-		return (delay != null) ? forFixedDelay(row, recurrence, delay) : forClockTimes(row, recurrence);
+		return (delay != null) ? forFixedDelay(row, recurrence, delay) : forCronOrInterval(row, recurrence);
 	}
 
-	private static Tick forClockTimes(ResultSet row, Recurrence recurrence) throws SQLException {
+	private static Tick forCronOrInterval(ResultSet row, Recurrence recurrence) throws SQLException {
 		Instant now = SqlValues.instant(row, "at");
 		Instant due = SqlValues.instant(row, "run_at");
-		Instant planned = PlannedTimes.latest(recurrence, due, now);
+		Instant planned = PlannedTimes.latestDueTime(recurrence, due, now);
 		Instant next = recurrence.findNext(now).orElse(null);
 		// The schedule's start or end may have been changed after the occurrence became
 		// due.
-		if (!isManualRun(row) && !PlannedTimes.includes(recurrence, planned)) {
+		if (!isManualRun(row) && !PlannedTimes.isBetweenStartAndEnd(recurrence, planned)) {
 			return nothingDue(next, null);
 		}
 		return new Tick(planned, Duration.between((recurrence.catchUp()) ? due : planned, now), next, null);
@@ -59,30 +59,30 @@ record Tick(@Nullable Instant planned, Duration late, @Nullable Instant next, @N
 	private static Tick forFixedDelay(ResultSet row, Recurrence recurrence, Duration delay) throws SQLException {
 		Instant now = SqlValues.instant(row, "at");
 		Instant ended = SqlValues.instantOrNull(row, "ended_at");
-		boolean replacesStranded = row.getObject("waiting_id") != null && PlannedTimes.includes(recurrence, now);
+		boolean replacesStranded = row.getObject("waiting_id") != null && PlannedTimes.isBetweenStartAndEnd(recurrence, now);
 		if (isManualRun(row) || replacesStranded) {
-			return new Tick(now, Duration.ZERO, nextCheck(now, now, delay), ended);
+			return new Tick(now, Duration.ZERO, nextCompletionCheck(now, now, delay), ended);
 		}
 		Instant due = SqlValues.instantOrNull(row, "delayed_due_at");
 		if (due == null) {
-			return nothingDue(nextCheck(SqlValues.instant(row, "last_at"), now, delay), null);
+			return nothingDue(nextCompletionCheck(SqlValues.instant(row, "last_at"), now, delay), null);
 		}
-		if (!PlannedTimes.includes(recurrence, due)) {
+		if (!PlannedTimes.isBetweenStartAndEnd(recurrence, due)) {
 			return nothingDue(null, ended);
 		}
 		if (row.getBoolean("earlier_one_runs")) {
 			// A previous run of this recurring job is still running, and its end time
 			// will not be stored. So count the fixed delay from the first check that
 			// finds it ended.
-			Instant check = nextCheck(now, now, delay);
+			Instant check = nextCompletionCheck(now, now, delay);
 			return nothingDue(check, check);
 		}
 		if (due.isAfter(now)) {
 			return nothingDue(due, ended);
 		}
 		Duration late = Duration.between(due, now);
-		boolean coversOutage = late.compareTo(DueJob.LATE_THRESHOLD) > 0 && PlannedTimes.includes(recurrence, now);
-		return new Tick((coversOutage) ? now : due, late, nextCheck(now, now, delay), now);
+		boolean coversOutage = late.compareTo(DueJob.LATE_THRESHOLD) > 0 && PlannedTimes.isBetweenStartAndEnd(recurrence, now);
+		return new Tick((coversOutage) ? now : due, late, nextCompletionCheck(now, now, delay), now);
 	}
 
 	private static boolean isManualRun(ResultSet row) throws SQLException {
@@ -97,8 +97,8 @@ record Tick(@Nullable Instant planned, Duration late, @Nullable Instant next, @N
 	 * Return when to check again whether a run has ended. The checks become less frequent
 	 * as the run gets older, so that a backlog causes few writes.
 	 */
-	private static Instant nextCheck(Instant planned, Instant now, Duration delay) {
-		Duration wait = Collections.max(List.of(FIRST_CHECK_DELAY, Duration.between(planned, now)));
+	private static Instant nextCompletionCheck(Instant planned, Instant now, Duration delay) {
+		Duration wait = Collections.max(List.of(FIRST_COMPLETION_CHECK_DELAY, Duration.between(planned, now)));
 		return now.plus(Collections.min(List.of(wait, delay)));
 	}
 

@@ -40,15 +40,15 @@ final class FamilyLocks {
 	 * How long an erasure waits for a handler's open transaction before it terminates
 	 * that transaction.
 	 */
-	private static final Duration HANDLER_GRACE = Duration.ofSeconds(1);
+	private static final Duration HANDLER_TRANSACTION_GRACE_PERIOD = Duration.ofSeconds(1);
 
 	private final Session session;
 
-	private final JobLocks jobs;
+	private final JobLocks jobLocks;
 
 	FamilyLocks(Session session) {
 		this.session = session;
-		this.jobs = new JobLocks(session, false);
+		this.jobLocks = new JobLocks(session, false);
 	}
 
 	/**
@@ -59,7 +59,7 @@ final class FamilyLocks {
 		return this.session.allOrNothing(() -> {
 			Family family = findFamily(jobIds);
 			while (true) {
-				if (this.jobs.tryLockAllOrAwait(family.withAncestors()) && tryLockDataOrAwait(family.ids())) {
+				if (this.jobLocks.lockAllOrAwaitHolder(family.withAncestors()) && lockDataRowsOrAwaitHolder(family.ids())) {
 					// Read the related jobs again, because new ones, such as children,
 					// may have been added before the locks were taken. No more can be
 					// added now.
@@ -73,29 +73,29 @@ final class FamilyLocks {
 		});
 	}
 
-	private boolean tryLockDataOrAwait(List<UUID> family) {
+	private boolean lockDataRowsOrAwaitHolder(List<UUID> family) {
 		List<MapSqlParameterSource> busy = this.session.jdbc()
-			.query(TRY_LOCK_JOB_DATA, values(family), FamilyLocks::busyRow);
+			.query(TRY_LOCK_JOB_DATA, values(family), FamilyLocks::lockedRowParameters);
 		if (busy.isEmpty()) {
 			return true;
 		}
 		MapSqlParameterSource row = busy.get(0);
 		this.session.undo();
 		try {
-			this.session.withLockTimeout(HANDLER_GRACE, () -> run(AWAIT_JOB_DATA, row));
+			this.session.withLockTimeout(HANDLER_TRANSACTION_GRACE_PERIOD, () -> executeAndCountRows(AWAIT_JOB_DATA, row));
 		}
 		catch (DataAccessException ex) {
 			if (!Session.isLockTimeout(ex)) {
 				throw ex;
 			}
 			this.session.undo();
-			run(END_JOB_TRANSACTIONS, row);
-			run(AWAIT_JOB_DATA, row);
+			executeAndCountRows(END_JOB_TRANSACTIONS, row);
+			executeAndCountRows(AWAIT_JOB_DATA, row);
 		}
 		return false;
 	}
 
-	private int run(SqlStatement statement, MapSqlParameterSource values) {
+	private int executeAndCountRows(SqlStatement statement, MapSqlParameterSource values) {
 		return this.session.jdbc().query(statement, values, (row, index) -> true).size();
 	}
 
@@ -111,7 +111,7 @@ final class FamilyLocks {
 		return new MapSqlParameterSource("ids", SqlArrays.uuid(jobIds));
 	}
 
-	private static MapSqlParameterSource busyRow(ResultSet row, int index) throws SQLException {
+	private static MapSqlParameterSource lockedRowParameters(ResultSet row, int index) throws SQLException {
 		return new MapSqlParameterSource("id", row.getObject("job_id", UUID.class))
 			.addValue("event_id", row.getObject("event_id", UUID.class), Types.OTHER)
 			.addValue("wait_name", row.getString("wait_name"), Types.VARCHAR);

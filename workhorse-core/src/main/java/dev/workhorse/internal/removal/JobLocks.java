@@ -44,7 +44,7 @@ public final class JobLocks {
 	 * transaction has locked. Waits if necessary to lock at least one.
 	 * @return how many are locked
 	 */
-	public int lockFirst(List<UUID> jobIds) {
+	public int lockLeadingJobs(List<UUID> jobIds) {
 		return lock(jobIds, 1);
 	}
 
@@ -70,43 +70,43 @@ public final class JobLocks {
 	 * has locked one, roll back to the savepoint and wait for that job.
 	 * @return whether all jobs are locked; otherwise only the awaited job is
 	 */
-	boolean tryLockAllOrAwait(List<UUID> jobIds) {
-		Optional<Busy> busy = tryLock(jobIds);
+	boolean lockAllOrAwaitHolder(List<UUID> jobIds) {
+		Optional<JobLockedElsewhere> busy = tryLock(jobIds);
 		if (busy.isPresent()) {
 			this.session.undo();
-			await(busy.get());
+			awaitLock(busy.get());
 		}
 		return busy.isEmpty();
 	}
 
 	private int lock(List<UUID> jobIds, int minLocked) {
 		return this.session.allOrNothing(() -> {
-			Optional<Busy> busy = tryLock(jobIds);
+			Optional<JobLockedElsewhere> busy = tryLock(jobIds);
 			while (busy.isPresent() && busy.get().lockedBefore() < minLocked) {
 				this.session.undo();
-				await(busy.get());
+				awaitLock(busy.get());
 				busy = tryLock(jobIds);
 			}
-			return busy.map(Busy::lockedBefore).orElse(jobIds.size());
+			return busy.map(JobLockedElsewhere::lockedBefore).orElse(jobIds.size());
 		});
 	}
 
-	private Optional<Busy> tryLock(List<UUID> jobIds) {
+	private Optional<JobLockedElsewhere> tryLock(List<UUID> jobIds) {
 		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(jobIds)).addValue("deletes",
 				this.locksForDelete);
-		return this.session.jdbc().query(TRY_LOCK_JOBS, values, Busy::read).stream().findFirst();
+		return this.session.jdbc().query(TRY_LOCK_JOBS, values, JobLockedElsewhere::read).stream().findFirst();
 	}
 
-	private void await(Busy job) {
+	private void awaitLock(JobLockedElsewhere job) {
 		this.session.jdbc()
 			.query(LOCK_JOB, new MapSqlParameterSource("job_id", job.id()).addValue("deletes", job.deletes()),
 					(row, index) -> true);
 	}
 
-	private record Busy(UUID id, boolean deletes, int lockedBefore) {
+	private record JobLockedElsewhere(UUID id, boolean deletes, int lockedBefore) {
 
-		static Busy read(ResultSet row, int index) throws SQLException {
-			return new Busy(row.getObject("id", UUID.class), row.getBoolean("deletes"), row.getInt("locked"));
+		static JobLockedElsewhere read(ResultSet row, int index) throws SQLException {
+			return new JobLockedElsewhere(row.getObject("id", UUID.class), row.getBoolean("deletes"), row.getInt("locked"));
 		}
 
 	}

@@ -13,7 +13,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  */
 public final class Distribution {
 
-	private static final String FIND_MANAGED_TABLES = """
+	private static final String FIND_CITUS_MANAGED_TABLES = """
 			select relname
 			from pg_dist_partition
 			join pg_class on pg_class.oid = logicalrelid
@@ -32,7 +32,7 @@ public final class Distribution {
 	/**
 	 * Return the Citus module if it is installed and the schema needs it.
 	 */
-	static Optional<DistributedSchemas> moduleFor(JdbcTemplate jdbc, String schema) {
+	static Optional<DistributedSchemas> citusModuleFor(JdbcTemplate jdbc, String schema) {
 		return DistributedSchemas.INSTALLED.filter((module) -> isDistributed(jdbc, schema));
 	}
 
@@ -52,7 +52,7 @@ public final class Distribution {
 					+ "or keep the jobs in a schema that is not distributed")
 				.formatted(schema), null);
 		}
-		List<String> managed = jdbc.queryForList(FIND_MANAGED_TABLES, String.class, schema,
+		List<String> managed = jdbc.queryForList(FIND_CITUS_MANAGED_TABLES, String.class, schema,
 				SharedSchema.reservedNames().toArray(String[]::new));
 		if (!managed.isEmpty()) {
 			throw new SchemaException(("Citus manages the tables %s of schema '%s' individually, but a job store can "
@@ -65,7 +65,7 @@ public final class Distribution {
 	 * Refuse an outdated store if it is distributed. Upgrading a distributed store blocks
 	 * the other nodes, so a node never starts that upgrade automatically.
 	 */
-	static void refuseOutdated(JdbcTemplate jdbc, String schema, int found) {
+	static void refuseOutdatedIfDistributed(JdbcTemplate jdbc, String schema, int found) {
 		if (isDistributed(jdbc, schema)) {
 			throw outdatedSchemaError(schema, found);
 		}

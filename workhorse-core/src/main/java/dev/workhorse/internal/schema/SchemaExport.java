@@ -92,22 +92,22 @@ public final class SchemaExport {
 		String from = options.get("from");
 		String prefix = options.get("split");
 		if (prefix != null) {
-			if (from == null || version(from) == 0) {
+			if (from == null || parseFromVersion(from) == 0) {
 				throw new IllegalArgumentException("--split needs --from=1 or later; leave it out to get one script");
 			}
-			write(changeSets(schema, version(from)), prefix, out);
+			write(changeSets(schema, parseFromVersion(from)), prefix, out);
 		}
 		else if (from != null) {
 			out.print("-- Stop all nodes, and run this in one transaction. To upgrade while nodes run, see --help.\n"
-					+ SchemaScripts.upgradeInOneTransaction(schema, version(from), JobSchema.VERSION));
+					+ SchemaScripts.upgradeInOneTransaction(schema, parseFromVersion(from), JobSchema.VERSION));
 		}
 		else {
 			out.print(CREATE_IF_ABSENT.formatted(SchemaName.inSql(schema), JobSchema.VERSION,
-					SchemaScripts.create(schema)));
+					SchemaScripts.creationSql(schema)));
 		}
 	}
 
-	private static int version(String text) {
+	private static int parseFromVersion(String text) {
 		if (!text.matches("\\d{1,4}") || Integer.parseInt(text) >= JobSchema.VERSION) {
 			throw new IllegalArgumentException(
 					"--from must be between 0 and %d, but is '%s'".formatted(JobSchema.VERSION - 1, text));

@@ -38,7 +38,7 @@ final class SchemaUpgrade {
 	/**
 	 * The max tries for one file, which take about ten minutes with their pauses.
 	 */
-	private static final int MAX_TRIES = 170;
+	private static final int MAX_TRIES_PER_FILE = 170;
 
 	/**
 	 * The SQL states of a lock timeout and a deadlock.
@@ -56,30 +56,30 @@ final class SchemaUpgrade {
 
 	private final String schema;
 
-	private final int version;
+	private final int targetVersion;
 
 	/**
 	 * Whether the schema also contains the application's tables, which may include the
 	 * application's own Liquibase tables.
 	 */
-	private final boolean shared;
+	private final boolean sharedWithApplication;
 
 	SchemaUpgrade(DataSource dataSource, String schema, int version, boolean shared) {
-		this.shared = shared;
+		this.sharedWithApplication = shared;
 		this.dataSource = dataSource;
 		this.schema = schema;
-		this.version = version;
+		this.targetVersion = version;
 	}
 
 	void run() throws SQLException, ChangelogException {
-		logger.info("Upgrading schema '{}' to version {}", this.schema, this.version);
-		for (String file : SchemaScripts.upgradeFiles(this.version)) {
+		logger.info("Upgrading schema '{}' to version {}", this.schema, this.targetVersion);
+		for (String file : SchemaScripts.upgradeFiles(this.targetVersion)) {
 			apply(file);
 		}
 	}
 
 	private void apply(String file) throws SQLException, ChangelogException {
-		Tables tables = (this.shared) ? new Tables(this.schema, "workhorse_changelog", "workhorse_changelog_lock")
+		Tables tables = (this.sharedWithApplication) ? new Tables(this.schema, "workhorse_changelog", "workhorse_changelog_lock")
 				: Tables.in(this.schema);
 		ChangelogRun run = SchemaMigrator.changelog(file, tables, this::limitLockWaits);
 		for (int tries = 1; !tryToApply(run, tries); tries++) {
@@ -100,10 +100,10 @@ final class SchemaUpgrade {
 					&& !String.valueOf(cause.getMessage()).contains(CONCURRENT_CATALOG_UPDATE_MESSAGE)) {
 				throw ex;
 			}
-			if (tries == MAX_TRIES) {
+			if (tries == MAX_TRIES_PER_FILE) {
 				throw new SchemaException(("Cannot upgrade schema '%s' to version %d, as other transactions have "
 						+ "used its tables for ten minutes: %s; find them in pg_stat_activity, end them, and start again")
-					.formatted(this.schema, this.version, cause.getMessage()), ex);
+					.formatted(this.schema, this.targetVersion, cause.getMessage()), ex);
 			}
 			logger.info("The upgrade of schema '{}' is waiting for transactions that use its tables: {}", this.schema,
 					cause.getMessage());
@@ -142,7 +142,7 @@ final class SchemaUpgrade {
 		List<String> tables = jdbc.queryForList(
 				"select quote_ident(schemaname) || '.' || tablename from pg_tables where schemaname = ? "
 						+ "and (not ? or tablename = any (?)) order by tablename",
-				String.class, this.schema, this.shared, SharedSchema.reservedNames().toArray(String[]::new));
+				String.class, this.schema, this.sharedWithApplication, SharedSchema.reservedNames().toArray(String[]::new));
 		String lock = "lock table " + String.join(", ", tables) + " in share update exclusive mode";
 		if (inTransaction) {
 			SchemaMigrator.disableTimeouts(jdbc, "lock_timeout", "statement_timeout", "transaction_timeout");

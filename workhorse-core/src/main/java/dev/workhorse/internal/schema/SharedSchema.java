@@ -23,7 +23,7 @@ public final class SharedSchema {
 	 */
 	private static final Supplier<List<String>> RESERVED_NAMES = SingletonSupplier.of(() -> Stream
 		.concat(Stream.of("queue_rate"),
-				CREATED_OBJECT_NAME.matcher(SchemaScripts.create("workhorse")).results().map((match) -> match.group(1)))
+				CREATED_OBJECT_NAME.matcher(SchemaScripts.creationSql("workhorse")).results().map((match) -> match.group(1)))
 		.toList());
 
 	private static final String FIND_CONFLICTING_NAMES = """

@@ -30,7 +30,7 @@ final class ErrorMatcher {
 	 * How many of a job's latest errors are searched. The operators' web page shows the
 	 * same number.
 	 */
-	private static final int MAX_ERRORS = 25;
+	private static final int MAX_ERRORS_PER_JOB = 25;
 
 	/** The parts of a stack trace that are not messages: classes and frames. */
 	private static final Pattern CLASS_NAMES_AND_FRAMES = Pattern.compile("^\\S+|\n\tat .*|\nCaused by: \\S+");
@@ -39,12 +39,12 @@ final class ErrorMatcher {
 
 	private final SearchText text;
 
-	private final BiPredicate<String, String> searchable;
+	private final BiPredicate<String, String> isErrorFieldSearchable;
 
-	ErrorMatcher(CallerTransaction transaction, String text, BiPredicate<String, String> searchable) {
+	ErrorMatcher(CallerTransaction transaction, String text, BiPredicate<String, String> isErrorFieldSearchable) {
 		this.transaction = transaction;
 		this.text = new SearchText(text, WordBounds.LOOSE);
-		this.searchable = searchable;
+		this.isErrorFieldSearchable = isErrorFieldSearchable;
 	}
 
 	/**
@@ -53,7 +53,7 @@ final class ErrorMatcher {
 	 */
 	TextMatcher.Matches match(List<UUID> ids) {
 		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(ids))
-			.addValue("max_errors", MAX_ERRORS)
+			.addValue("max_errors", MAX_ERRORS_PER_JOB)
 			.addValue("max_bytes", HeapShare.STATEMENT);
 		Map<UUID, String> matches = new LinkedHashMap<>();
 		List<Boolean> examined = this.transaction.queryMany(READ_SEARCHED_ERRORS, values, (row, index) -> {
@@ -68,13 +68,13 @@ final class ErrorMatcher {
 
 	private @Nullable String match(ResultSet row) throws SQLException {
 		for (String message : SqlValues.texts(row, "messages")) {
-			if (this.text.isIn(message) && this.searchable.test("error.message", message)) {
+			if (this.text.occursIn(message) && this.isErrorFieldSearchable.test("error.message", message)) {
 				return "error.message";
 			}
 		}
 		for (String stack : SqlValues.texts(row, "stacks")) {
-			if (this.text.isIn(CLASS_NAMES_AND_FRAMES.matcher(stack).replaceAll(" "))
-					&& this.searchable.test("error.stack", stack)) {
+			if (this.text.occursIn(CLASS_NAMES_AND_FRAMES.matcher(stack).replaceAll(" "))
+					&& this.isErrorFieldSearchable.test("error.stack", stack)) {
 				return "error.stack";
 			}
 		}

@@ -40,19 +40,19 @@ final class StateCounter {
 	 * and {@code running}, because a postponed job that is due again is retrying, but is
 	 * not in the pool {@code may-retry}.
 	 */
-	private static final Map<String, Set<String>> LABELS_BY_POOL = Map.of("ready", Set.of("ready", "retrying"),
+	private static final Map<String, Set<String>> STATES_BY_INDEX_SCAN = Map.of("ready", Set.of("ready", "retrying"),
 			"running", Set.of("running", "ahead", "retrying"), "later", Set.of("scheduled", "waiting"), "behind",
 			Set.of("waiting"), "may-retry", Set.of("retrying"), "succeeded", Set.of("succeeded"), "failed",
 			Set.of("failed"), "superseded", Set.of("failed"), "cancelled", Set.of("cancelled"));
 
-	private static final int MAX_JOBS_PER_POOL = 10_000;
+	private static final int MAX_JOBS_PER_INDEX_SCAN = 10_000;
 
 	/**
-	 * If more than {@link #MAX_JOBS_PER_POOL} jobs were read from the index of one state,
+	 * If more than {@link #MAX_JOBS_PER_INDEX_SCAN} jobs were read from the index of one state,
 	 * their count cannot be exact anyway. Only this many of them are then checked against
 	 * the search.
 	 */
-	private static final int SAMPLE_SIZE = 1_000;
+	private static final int TRUNCATED_SCAN_SAMPLE_SIZE = 1_000;
 
 	private final CallerTransaction transaction;
 
@@ -65,21 +65,21 @@ final class StateCounter {
 
 	JobCatalog.Counts count(JobSearch search) {
 		if (ScanCriteria.selectsAll(search)) {
-			List<Group> pooled = read(search, List.of(), MAX_JOBS_PER_POOL + 1, false);
-			return counts(pooled, truncatedPools(pooled));
+			List<StateGroup> pooled = queryStateGroups(search, List.of(), MAX_JOBS_PER_INDEX_SCAN + 1, false);
+			return counts(pooled, truncatedIndexScans(pooled));
 		}
-		JobScanner.Scan newest = this.scanner.step(search, null);
+		JobScanner.ScanResult newest = this.scanner.scanNextPage(search, null);
 		Set<UUID> matches = new HashSet<>(newest.ids());
 		Set<String> incomplete = new HashSet<>();
 		if (newest.lastId() != null && search.workflowJobId() != null) {
 			// Report all counts as lower bounds. Checking more jobs from the index of
 			// each state would mean walking through the whole workflow again.
-			incomplete.addAll(LABELS_BY_POOL.keySet());
+			incomplete.addAll(STATES_BY_INDEX_SCAN.keySet());
 		}
 		else if (newest.lastId() != null) {
-			matches.addAll(matchesInPools(search, incomplete));
+			matches.addAll(matchesInStateIndexes(search, incomplete));
 		}
-		return counts(read(search, matches, 0, false), incomplete);
+		return counts(queryStateGroups(search, matches, 0, false), incomplete);
 	}
 
 	/**
@@ -87,24 +87,24 @@ final class StateCounter {
 	 * that match the search.
 	 * @param incomplete receives the names of the pools that may have further matches
 	 */
-	private Collection<UUID> matchesInPools(JobSearch search, Set<String> incomplete) {
-		List<Group> groups = new ArrayList<>(read(search, List.of(), MAX_JOBS_PER_POOL + 1, true));
-		incomplete.addAll(truncatedPools(groups));
-		groups.replaceAll((group) -> (incomplete.contains(group.pool())) ? group.first(SAMPLE_SIZE) : group);
-		groups.sort(Comparator.comparingLong(Group::jobs));
+	private Collection<UUID> matchesInStateIndexes(JobSearch search, Set<String> incomplete) {
+		List<StateGroup> groups = new ArrayList<>(queryStateGroups(search, List.of(), MAX_JOBS_PER_INDEX_SCAN + 1, true));
+		incomplete.addAll(truncatedIndexScans(groups));
+		groups.replaceAll((group) -> (incomplete.contains(group.pool())) ? group.first(TRUNCATED_SCAN_SAMPLE_SIZE) : group);
+		groups.sort(Comparator.comparingLong(StateGroup::jobs));
 		Set<UUID> candidates = new LinkedHashSet<>();
 		groups.forEach((group) -> candidates.addAll(group.ids()));
 		if (search.ids() != null) {
 			candidates.retainAll(search.ids());
 		}
-		candidates.retainAll(new HashSet<>(this.scanner.passing(search, candidates)));
+		candidates.retainAll(new HashSet<>(this.scanner.filterByNonTextCriteria(search, candidates)));
 		String text = search.text();
 		if (text == null) {
 			return candidates;
 		}
 		List<UUID> ids = List.copyOf(candidates);
 		TextMatcher.Matches compared = this.scanner.match(search, text,
-				ids.subList(0, Math.min(ids.size(), JobScanner.MAX_JOBS)));
+				ids.subList(0, Math.min(ids.size(), JobScanner.MAX_JOBS_PER_SCAN)));
 		Set<UUID> unread = new HashSet<>(ids.subList(compared.examined(), ids.size()));
 		groups.stream()
 			.filter((group) -> group.ids().stream().anyMatch(unread::contains))
@@ -112,40 +112,40 @@ final class StateCounter {
 		return compared.jobs().keySet();
 	}
 
-	private List<Group> read(JobSearch search, Collection<UUID> ids, int maxJobs, boolean candidates) {
+	private List<StateGroup> queryStateGroups(JobSearch search, Collection<UUID> ids, int maxJobs, boolean candidates) {
 		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(ids))
 			.addValue("queue", search.filter().queue(), Types.VARCHAR)
 			.addValue("max_jobs", maxJobs)
 			.addValue("candidates", candidates);
-		return this.transaction.queryMany(GROUP_BY_STATE, values, Group::read);
+		return this.transaction.queryMany(GROUP_BY_STATE, values, StateGroup::read);
 	}
 
-	private static Set<String> truncatedPools(List<Group> groups) {
+	private static Set<String> truncatedIndexScans(List<StateGroup> groups) {
 		Map<String, Long> sizes = new HashMap<>();
 		groups.forEach((group) -> sizes.merge(group.pool(), group.jobs(), Long::sum));
-		return LABELS_BY_POOL.keySet()
+		return STATES_BY_INDEX_SCAN.keySet()
 			.stream()
-			.filter((pool) -> sizes.getOrDefault(pool, 0L) > MAX_JOBS_PER_POOL)
+			.filter((pool) -> sizes.getOrDefault(pool, 0L) > MAX_JOBS_PER_INDEX_SCAN)
 			.collect(Collectors.toSet());
 	}
 
-	private static StateCounts counts(List<Group> groups, Set<String> incompletePools) {
+	private static StateCounts counts(List<StateGroup> groups, Set<String> incompletePools) {
 		Map<String, Long> jobs = new HashMap<>();
 		groups.forEach((group) -> jobs.merge(group.label(), group.jobs(), Long::sum));
 		Set<String> capped = new HashSet<>();
-		LABELS_BY_POOL.forEach((pool, labels) -> capped.addAll((incompletePools.contains(pool)) ? labels : Set.of()));
+		STATES_BY_INDEX_SCAN.forEach((pool, labels) -> capped.addAll((incompletePools.contains(pool)) ? labels : Set.of()));
 		return new StateCounts(jobs, capped);
 	}
 
-	private record Group(String pool, String label, long jobs, List<UUID> ids) {
+	private record StateGroup(String pool, String label, long jobs, List<UUID> ids) {
 
-		static Group read(ResultSet row, int index) throws SQLException {
-			return new Group(row.getString("pool"), row.getString("label"), row.getLong("jobs"),
+		static StateGroup queryStateGroups(ResultSet row, int index) throws SQLException {
+			return new StateGroup(row.getString("pool"), row.getString("label"), row.getLong("jobs"),
 					SqlValues.ids(row, "ids"));
 		}
 
-		Group first(int max) {
-			return new Group(this.pool, this.label, this.jobs, this.ids.subList(0, Math.min(max, this.ids.size())));
+		StateGroup first(int max) {
+			return new StateGroup(this.pool, this.label, this.jobs, this.ids.subList(0, Math.min(max, this.ids.size())));
 		}
 
 	}

@@ -43,17 +43,17 @@ final class TextMatcher {
 
 	private final JobMatcher matcher;
 
-	private final boolean withPayloads;
+	private final boolean searchesPayloads;
 
 	/** The jobs that were read, with the field in which each matches. */
-	private final Map<UUID, Optional<String>> matchByReadJob = new HashMap<>();
+	private final Map<UUID, Optional<String>> matchingFieldByJobId = new HashMap<>();
 
 	private long bytesRead;
 
 	TextMatcher(CallerTransaction transaction, JobMatcher matcher, boolean withPayloads) {
 		this.transaction = transaction;
 		this.matcher = matcher;
-		this.withPayloads = withPayloads;
+		this.searchesPayloads = withPayloads;
 	}
 
 	/**
@@ -65,16 +65,16 @@ final class TextMatcher {
 		int examined = 0;
 		while (examined < ids.size() && this.bytesRead < HeapShare.STATEMENT) {
 			List<UUID> slice = ids.subList(examined, Math.min(examined + JOBS_PER_SLICE, ids.size()));
-			Map<UUID, Link> links = links(slice);
+			Map<UUID, AncestorLink> links = findAncestorLinks(slice);
 			Set<UUID> wanted = new LinkedHashSet<>();
-			slice.forEach((id) -> wanted.addAll(lineage(id, links)));
+			slice.forEach((id) -> wanted.addAll(jobAndAncestors(id, links)));
 			do {
-				read(wanted);
+				loadAndMatchJobs(wanted);
 			}
-			while (!isRead(slice.get(0), links));
-			for (int i = 0; i < slice.size() && isRead(slice.get(i), links); i++) {
+			while (!isLineageLoaded(slice.get(0), links));
+			for (int i = 0; i < slice.size() && isLineageLoaded(slice.get(i), links); i++) {
 				UUID id = slice.get(i);
-				matchOf(id, links).ifPresent((match) -> matches.put(id, match));
+				ownOrInheritedMatch(id, links).ifPresent((match) -> matches.put(id, match));
 				examined++;
 			}
 		}
@@ -86,47 +86,47 @@ final class TextMatcher {
 	 * with the matching field. Reads all given jobs, even beyond the limit on the bytes
 	 * read.
 	 */
-	Map<UUID, String> ownMatches(List<UUID> ids) {
+	Map<UUID, String> ownMatchingFieldByJob(List<UUID> ids) {
 		Set<UUID> wanted = new LinkedHashSet<>(ids);
-		while (!this.matchByReadJob.keySet().containsAll(wanted)) {
-			read(wanted);
+		while (!this.matchingFieldByJobId.keySet().containsAll(wanted)) {
+			loadAndMatchJobs(wanted);
 		}
 		Map<UUID, String> matches = new LinkedHashMap<>();
-		ids.forEach((id) -> ownMatch(id).ifPresent((field) -> matches.put(id, field)));
+		ids.forEach((id) -> ownMatchingField(id).ifPresent((field) -> matches.put(id, field)));
 		return matches;
 	}
 
-	private Map<UUID, Link> links(List<UUID> ids) {
+	private Map<UUID, AncestorLink> findAncestorLinks(List<UUID> ids) {
 		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(ids)).addValue("max_levels",
 				MAX_ANCESTOR_LEVELS);
-		Map<UUID, Link> links = new HashMap<>();
-		this.transaction.query(FIND_ANCESTORS, values, Link::read).forEach((link) -> links.put(link.id(), link));
+		Map<UUID, AncestorLink> links = new HashMap<>();
+		this.transaction.query(FIND_ANCESTORS, values, AncestorLink::read).forEach((link) -> links.put(link.id(), link));
 		return links;
 	}
 
 	// The job, followed by its ancestors.
-	private static List<UUID> lineage(UUID id, Map<UUID, Link> links) {
+	private static List<UUID> jobAndAncestors(UUID id, Map<UUID, AncestorLink> links) {
 		List<UUID> lineage = new ArrayList<>(List.of(id));
-		for (Link link = links.get(id); link != null
+		for (AncestorLink link = links.get(id); link != null
 				&& lineage.size() <= MAX_ANCESTOR_LEVELS; link = links.get(link.ancestorId())) {
 			lineage.add(link.ancestorId());
 		}
 		return lineage;
 	}
 
-	private boolean isRead(UUID id, Map<UUID, Link> links) {
-		return this.matchByReadJob.keySet().containsAll(lineage(id, links));
+	private boolean isLineageLoaded(UUID id, Map<UUID, AncestorLink> links) {
+		return this.matchingFieldByJobId.keySet().containsAll(jobAndAncestors(id, links));
 	}
 
 	// Reads as many of the unread jobs as one statement may return.
-	private void read(Set<UUID> wanted) {
-		List<UUID> ids = wanted.stream().filter((id) -> !this.matchByReadJob.containsKey(id)).toList();
+	private void loadAndMatchJobs(Set<UUID> wanted) {
+		List<UUID> ids = wanted.stream().filter((id) -> !this.matchingFieldByJobId.containsKey(id)).toList();
 		this.bytesRead += this.transaction
-			.execute((session) -> readJobs(session.jdbc(), ids, this.withPayloads, (rows) -> {
+			.execute((session) -> readJobs(session.jdbc(), ids, this.searchesPayloads, (rows) -> {
 				long total = 0;
 				while (rows.next()) {
 					UUID id = ids.get(rows.getInt("row_no") - 1);
-					this.matchByReadJob.put(id, Optional.ofNullable(this.matcher.match(id, rows)));
+					this.matchingFieldByJobId.put(id, Optional.ofNullable(this.matcher.findMatchingField(id, rows)));
 					total = Math.max(total, rows.getLong("total_bytes"));
 				}
 				return total;
@@ -143,18 +143,18 @@ final class TextMatcher {
 		return jdbc.extract(READ_SEARCHED_JOBS, values, rows);
 	}
 
-	private Optional<String> matchOf(UUID id, Map<UUID, Link> links) {
-		Optional<String> own = ownMatch(id);
-		Link link = links.get(id);
+	private Optional<String> ownOrInheritedMatch(UUID id, Map<UUID, AncestorLink> links) {
+		Optional<String> own = ownMatchingField(id);
+		AncestorLink link = links.get(id);
 		if (own.isPresent() || link == null) {
 			return own;
 		}
-		boolean inherited = lineage(id, links).stream().anyMatch((ancestor) -> ownMatch(ancestor).isPresent());
+		boolean inherited = jobAndAncestors(id, links).stream().anyMatch((ancestor) -> ownMatchingField(ancestor).isPresent());
 		return (inherited) ? Optional.of((link.isChild()) ? "parent" : "emitter") : Optional.empty();
 	}
 
-	private Optional<String> ownMatch(UUID id) {
-		return this.matchByReadJob.getOrDefault(id, Optional.empty());
+	private Optional<String> ownMatchingField(UUID id) {
+		return this.matchingFieldByJobId.getOrDefault(id, Optional.empty());
 	}
 
 	/**
@@ -167,9 +167,9 @@ final class TextMatcher {
 	record Matches(Map<UUID, String> jobs, int examined) {
 	}
 
-	private record Link(UUID id, UUID ancestorId, boolean isChild) {
-		static Link read(ResultSet row, int index) throws SQLException {
-			return new Link(row.getObject("id", UUID.class), row.getObject("ancestor_id", UUID.class),
+	private record AncestorLink(UUID id, UUID ancestorId, boolean isChild) {
+		static AncestorLink loadAndMatchJobs(ResultSet row, int index) throws SQLException {
+			return new AncestorLink(row.getObject("id", UUID.class), row.getObject("ancestor_id", UUID.class),
 					row.getBoolean("is_child"));
 		}
 	}

@@ -18,12 +18,12 @@ enum WordBounds {
 	LOOSE {
 
 		@Override
-		boolean enclose(String text, int start, int end) {
+		boolean isWholeWordMatch(String text, int start, int end) {
 			return !splitsWord(text, start) && !splitsWord(text, end);
 		}
 
 		@Override
-		boolean searchesName(String name) {
+		boolean searchesJsonMemberName(String name) {
 			return false;
 		}
 
@@ -37,12 +37,12 @@ enum WordBounds {
 	WIDE {
 
 		@Override
-		boolean enclose(String text, int start, int end) {
-			return mayEndWord(text, start) && mayEndWord(text, end);
+		boolean isWholeWordMatch(String text, int start, int end) {
+			return isPossibleWordBoundary(text, start) && isPossibleWordBoundary(text, end);
 		}
 
 		@Override
-		boolean searchesName(String name) {
+		boolean searchesJsonMemberName(String name) {
 			return true;
 		}
 
@@ -56,7 +56,7 @@ enum WordBounds {
 	EXACT {
 
 		@Override
-		boolean enclose(String text, int start, int end) {
+		boolean isWholeWordMatch(String text, int start, int end) {
 			int before = start - 1;
 			while (before >= 0 && isQuote(text.charAt(before))) {
 				before--;
@@ -73,7 +73,7 @@ enum WordBounds {
 		// Skip JSON member names that look like field names. Erasing the data of a person
 		// called "Max" must not select every job whose payload has a field "max".
 		@Override
-		boolean searchesName(String name) {
+		boolean searchesJsonMemberName(String name) {
 			return !FIELD_NAME.matcher(name).matches();
 		}
 
@@ -93,15 +93,15 @@ enum WordBounds {
 			UnicodeScript.HIRAGANA, UnicodeScript.KATAKANA, UnicodeScript.HANGUL, UnicodeScript.THAI, UnicodeScript.LAO,
 			UnicodeScript.KHMER, UnicodeScript.MYANMAR, UnicodeScript.TIBETAN);
 
-	abstract boolean enclose(String text, int start, int end);
+	abstract boolean isWholeWordMatch(String text, int start, int end);
 
 	/**
 	 * Whether the name of a JSON member is compared too, since it may be the key of a
 	 * map.
 	 */
-	abstract boolean searchesName(String name);
+	abstract boolean searchesJsonMemberName(String name);
 
-	private static boolean mayEndWord(String text, int index) {
+	private static boolean isPossibleWordBoundary(String text, int index) {
 		return !splitsWord(text, index) || isInScriptWithoutSpaces(text.codePointBefore(index))
 				|| isInScriptWithoutSpaces(text.codePointAt(index));
 	}

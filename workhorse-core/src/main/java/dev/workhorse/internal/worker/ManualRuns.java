@@ -64,7 +64,7 @@ public final class ManualRuns {
 		// one of those events.
 		runUntilIdle(this.loops.events());
 		runUntilIdle(this.loops.promoter());
-		this.loops.recurring().runAsked();
+		this.loops.recurring().createManuallyRequestedJobs();
 		return claim(jobId).map((claimed) -> {
 			this.loops.leases().begin(claimed);
 			Attempt attempt = runHandler(claimed, jobId != null);

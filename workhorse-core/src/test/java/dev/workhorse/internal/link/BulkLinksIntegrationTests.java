@@ -45,12 +45,12 @@ class BulkLinksIntegrationTests extends AbstractLinkTests {
 
 	@BeforeEach
 	void takeOneJobAtATime() {
-		BulkSlices.resize(1);
+		BulkSlices.setJobsPerSlice(1);
 	}
 
 	@AfterEach
 	void restoreTheSlices() {
-		BulkSlices.resize(BulkSlices.DEFAULT_SIZE);
+		BulkSlices.setJobsPerSlice(BulkSlices.DEFAULT_JOBS_PER_SLICE);
 	}
 
 	@ParameterizedTest

@@ -23,8 +23,8 @@ class DayFieldsTests {
 			"1 * MON#1" })
 	void fieldsThatDoNotMeetInEveryMonthLookUnintended(String days) {
 		DayFields fields = fields(days);
-		assertThat(fields.lookUnintended()).isTrue();
-		assertThat(fields.explain(NOW)).contains(days);
+		assertThat(fields.skipsSomeMonths()).isTrue();
+		assertThat(fields.describeSkippedMonths(NOW)).contains(days);
 	}
 
 	@ParameterizedTest
@@ -32,7 +32,7 @@ class DayFieldsTests {
 			"25-31 * FRI", "1-15 * MON-FRI", "1-3 * MON-FRI", "*/2 * MON", "1 * MON-SUN", "1-31 * FRI#5",
 			"LW * MON-FRI" })
 	void idiomsLookIntended(String days) {
-		assertThat(fields(days).lookUnintended()).isFalse();
+		assertThat(fields(days).skipsSomeMonths()).isFalse();
 	}
 
 	@ParameterizedTest
@@ -49,15 +49,15 @@ class DayFieldsTests {
 	@Test
 	void explanationNamesTheNextDaysInTheZoneAndTwoSchedulesThatDoNotOverlap() {
 		Recurrence recurrence = Recurrence.cron("0 */5 6 1 * MON").zone("Asia/Tokyo");
-		assertThat(DayFields.ifBothAreSet(recurrence).explain(NOW))
+		assertThat(DayFields.ifBothAreSet(recurrence).describeSkippedMonths(NOW))
 			.contains("runs next on 2027-02-01, 2027-03-01 and 2027-11-01.")
 			.endsWith("use two schedules, '0 */5 6 1 * *' and '0 */5 6 2-31 * MON'");
-		assertThat(fields("2,15,31 * FRI").explain(NOW)).endsWith("'0 0 6 2,15,31 * *' and '0 0 6 1,3-14,16-30 * FRI'");
+		assertThat(fields("2,15,31 * FRI").describeSkippedMonths(NOW)).endsWith("'0 0 6 2,15,31 * *' and '0 0 6 1,3-14,16-30 * FRI'");
 	}
 
 	@Test
 	void explanationSaysWhenTheTwoSchedulesOverlap() {
-		assertThat(fields("L * FRI").explain(NOW))
+		assertThat(fields("L * FRI").describeSkippedMonths(NOW))
 			.endsWith("'0 0 6 L * *' and '0 0 6 * * FRI', which both run on a day that matches both");
 	}
 

@@ -134,10 +134,10 @@ class RecurringDispatcherIntegrationTests {
 		clock.advance(Duration.ofMinutes(1));
 		RecurringDispatcher young = this.dispatchers.start(Map.of("rolled", Recurrence.cron("0 0 3 * * *")));
 		clock.advance(Duration.ofMinutes(1));
-		old.declare(false);
+		old.storeDeclarations(false);
 		clock.freezeAt(at("01T02:00"));
-		young.declare(false);
-		old.declare(false);
+		young.storeDeclarations(false);
+		old.storeDeclarations(false);
 		old.round();
 		assertThat(this.dispatchers.planned("rolled")).isEmpty();
 		clock.freezeAt(at("01T03:00"));
@@ -146,7 +146,7 @@ class RecurringDispatcherIntegrationTests {
 		this.dispatchers.end(this.dispatchers.last("rolled"), "succeeded");
 		// the new one is taken back
 		clock.advance(Duration.ofMinutes(3));
-		old.declare(false);
+		old.storeDeclarations(false);
 		clock.freezeAt(at("02T02:00"));
 		old.round();
 		assertThat(this.dispatchers.planned("rolled")).containsExactly(at("01T03:00"), at("02T02:00"));

@@ -117,7 +117,7 @@ class RecurringHandlerIntegrationTests {
 		Loops.of(node).loop(JobPromoter.class).stop(System.nanoTime() + hour.toNanos());
 		Loops.of(node).fireSchedules();
 		database.clock().advance(hour);
-		this.nodes.advance(RecurringDispatcher.RENEWAL);
+		this.nodes.advance(RecurringDispatcher.LEASE_RENEWAL_INTERVAL);
 		Polling.await("an occurrence").until(() -> node.recurringJobs().find("rare").orElseThrow().lastJob() != null);
 		node.recurringJobs().remove("rare");
 		Loops.of(node).dispatch();

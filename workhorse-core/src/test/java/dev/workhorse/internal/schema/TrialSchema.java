@@ -46,7 +46,7 @@ final class TrialSchema {
 
 	private void execute(String sql, String place) {
 		try {
-			this.jdbc.execute(SchemaScripts.withPlainIndexes(sql.replace("${schema}", this.name)));
+			this.jdbc.execute(SchemaScripts.withNonConcurrentIndexes(sql.replace("${schema}", this.name)));
 		}
 		catch (DataAccessException ex) {
 			// Spring's own message has the whole script.

@@ -99,14 +99,14 @@ class PlatformIntegrationTests {
 				alter table guarded.job enable row level security;
 				create policy everything on guarded.job using (true)
 				""");
-		new DatabaseWarnings(database.dataSource(), "guarded", new SetupWarnings()).log();
+		new DatabaseWarnings(database.dataSource(), "guarded", new SetupWarnings()).checkAndLog();
 		assertThat(this.logs.warnings()).isEmpty();
 		new DatabaseWarnings(
 				database.database()
 					.newDataSource((config) -> config
 						.setConnectionInitSql("set session_replication_role = replica; set role pg_read_all_data")),
 				"guarded", new SetupWarnings())
-			.log();
+			.checkAndLog();
 		assertThat(this.logs.containing("the tables [job_run] of schema 'guarded'")).hasSize(1);
 		assertThat(this.logs.containing("session_replication_role")).hasSize(1);
 	}

@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import dev.workhorse.internal.operations.query.OpenWorkflows;
-import dev.workhorse.internal.operations.query.OpenWorkflows.Stuck;
+import dev.workhorse.internal.operations.query.OpenWorkflows.StuckWorkflows;
 import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.QueuePause;
@@ -32,7 +32,7 @@ final class WorkflowIssues {
 			.filter(Issue::isError)
 			.flatMap((issue) -> issue.details(QueuePause.class).map(QueuePause::queue).stream())
 			.collect(Collectors.toSet());
-		Stuck stuck = open.stuck(allReadyServed, (reason) -> switch (reason.kind()) {
+		StuckWorkflows stuck = open.findStuck(allReadyServed, (reason) -> switch (reason.kind()) {
 			case "postponed", "lingering-handler" -> true;
 			case "paused" -> !outages.contains(reason.queue());
 			default -> false;

@@ -23,8 +23,8 @@ record BulkErase(WakeUps wakeUps) implements BulkOperation {
 	@Override
 	public Changes apply(Session session, Slice slice) {
 		ErasedSlice jobs = new ErasedSlice(session.jdbc(), slice);
-		JobErasure.Erased erased = new JobErasure(session).erase(jobs::stillMatching, slice.audit());
-		return new Changes(jobs.applied(), erased.jobs(), () -> notifyWorkers(erased.claimed()));
+		JobErasure.ErasureResult erased = new JobErasure(session).erase(jobs::findJobsToErase, slice.audit());
+		return new Changes(jobs.matchingJobCount(), erased.jobs(), () -> notifyWorkers(erased.claimed()));
 	}
 
 	private void notifyWorkers(List<UUID> claimed) {

@@ -26,7 +26,7 @@ interface BulkOperation {
 	 * List the other dead letters that this operation changes together with the given
 	 * ones. The result may include the given ones.
 	 */
-	default List<UUID> relatives(SchemaJdbc jdbc, List<UUID> jobIds) {
+	default List<UUID> relatedDeadLetters(SchemaJdbc jdbc, List<UUID> jobIds) {
 		return List.of();
 	}
 

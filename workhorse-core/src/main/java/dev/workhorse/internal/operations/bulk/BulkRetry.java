@@ -24,7 +24,7 @@ record BulkRetry(Retries retries) implements BulkOperation {
 
 	@Override
 	public Changes apply(Session session, Slice slice) {
-		Retries.Slice result = this.retries.retrySlice(session, slice.ids(),
+		Retries.SliceResult result = this.retries.retrySlice(session, slice.ids(),
 				this.retries.request(slice.requestId(), slice.audit()));
 		Set<UUID> applied = new HashSet<>(result.retried());
 		applied.addAll(result.repeated());
@@ -33,8 +33,8 @@ record BulkRetry(Retries retries) implements BulkOperation {
 	}
 
 	@Override
-	public List<UUID> relatives(SchemaJdbc jdbc, List<UUID> jobIds) {
-		return Retries.relatives(jdbc, jobIds);
+	public List<UUID> relatedDeadLetters(SchemaJdbc jdbc, List<UUID> jobIds) {
+		return Retries.relatedDeadLetters(jdbc, jobIds);
 	}
 
 }

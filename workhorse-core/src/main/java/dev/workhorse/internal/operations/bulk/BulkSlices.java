@@ -10,19 +10,19 @@ public final class BulkSlices {
 	 * How many jobs a bulk action changes in one transaction, unless a test sets another
 	 * number.
 	 */
-	public static final int DEFAULT_SIZE = 200;
+	public static final int DEFAULT_JOBS_PER_SLICE = 200;
 
-	private static volatile int size = DEFAULT_SIZE;
+	private static volatile int jobsPerSlice = DEFAULT_JOBS_PER_SLICE;
 
 	private BulkSlices() {
 	}
 
-	public static void resize(int jobs) {
-		size = jobs;
+	public static void setJobsPerSlice(int jobs) {
+		jobsPerSlice = jobs;
 	}
 
-	static int size() {
-		return size;
+	static int jobsPerSlice() {
+		return jobsPerSlice;
 	}
 
 }

@@ -30,9 +30,9 @@ final class ErasedSlice {
 
 	private final Set<UUID> jobIds;
 
-	private final Set<UUID> remainingRelatives = new LinkedHashSet<>();
+	private final Set<UUID> relativesOfReplacedJobs = new LinkedHashSet<>();
 
-	private int removed;
+	private int deletedJobCount;
 
 	ErasedSlice(SchemaJdbc jdbc, BulkOperation.Slice slice) {
 		this.jdbc = jdbc;
@@ -45,31 +45,31 @@ final class ErasedSlice {
 	 * jobs that still match. For each other job, return the related jobs, such as
 	 * children, that it created before its content was replaced.
 	 */
-	List<UUID> stillMatching() {
+	List<UUID> findJobsToErase() {
 		List<ChangedJob> changed = this.jdbc.query(CHECK_ERASED_JOBS,
 				this.action.values().addValue("ids", SqlArrays.uuid(this.jobIds)),
 				(row, index) -> new ChangedJob(row.getObject("id", UUID.class), row.getBoolean("removed"),
 						row.getString("criteria"), SqlValues.ids(row, "heirs")));
 		List<UUID> replaced = changed.stream().filter((job) -> !job.removed()).map(ChangedJob::id).toList();
-		this.removed = changed.size() - replaced.size();
+		this.deletedJobCount = changed.size() - replaced.size();
 		String criteria = (replaced.isEmpty()) ? null : changed.get(0).criteria();
 		if (criteria != null) {
-			new ErasureCriteria(this.action.id(), criteria).mismatches(this.jdbc, replaced)
+			new ErasureCriteria(this.action.id(), criteria).findJobsNoLongerMatching(this.jdbc, replaced)
 				.forEach(this.jobIds::remove);
 		}
 		changed.stream()
 			.filter((job) -> !this.jobIds.contains(job.id()))
 			.map(ChangedJob::remainingRelatives)
-			.forEach(this.remainingRelatives::addAll);
-		return Stream.concat(this.jobIds.stream(), this.remainingRelatives.stream()).toList();
+			.forEach(this.relativesOfReplacedJobs::addAll);
+		return Stream.concat(this.jobIds.stream(), this.relativesOfReplacedJobs.stream()).toList();
 	}
 
 	/**
 	 * Count the jobs that still existed, and still matched the erasure's criteria, when
-	 * {@link #stillMatching} was last called.
+	 * {@link #findJobsToErase} was last called.
 	 */
-	int applied() {
-		return this.jobIds.size() - this.removed;
+	int matchingJobCount() {
+		return this.jobIds.size() - this.deletedJobCount;
 	}
 
 	private record ChangedJob(UUID id, boolean removed, @Nullable String criteria, List<UUID> remainingRelatives) {

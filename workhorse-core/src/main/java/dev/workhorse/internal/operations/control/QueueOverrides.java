@@ -63,7 +63,7 @@ public final class QueueOverrides {
 		return found;
 	}
 
-	public List<String> queues() {
+	public List<String> overriddenQueues() {
 		return this.transaction.query(LIST_OVERRIDDEN_QUEUES, new MapSqlParameterSource(),
 				(row, index) -> row.getString("queue"));
 	}

@@ -58,7 +58,7 @@ public final class BlockedReasons {
 		}
 		Map<UUID, List<JobHold>> reasons = new LinkedHashMap<>();
 		jobIds.forEach((id) -> reasons.put(id, new ArrayList<>()));
-		for (Row row : (reasons.isEmpty()) ? List.<Row>of() : rows(reasons.keySet())) {
+		for (Row row : (reasons.isEmpty()) ? List.<Row>of() : readReasonRows(reasons.keySet())) {
 			if (row.reason() != null) {
 				reasons.computeIfAbsent(row.blockedJobId(), (id) -> new ArrayList<>()).add(row.reason());
 			}
@@ -67,9 +67,9 @@ public final class BlockedReasons {
 		return reasons;
 	}
 
-	private List<Row> rows(Set<UUID> jobIds) {
+	private List<Row> readReasonRows(Set<UUID> jobIds) {
 		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(jobIds))
-			.addValue("max_scanned", ListedRow.MAX_SCANNED)
+			.addValue("max_scanned", ListedRow.MAX_SCANNED_ROWS)
 			.addValue("max_filter_bytes", HeapShare.PAGE / jobIds.size())
 			.addValue("max_batch_candidates", BatchScan.MAX_CANDIDATES);
 		List<Row> rows = new ArrayList<>(
@@ -89,17 +89,17 @@ public final class BlockedReasons {
 			.addValue("concurrency", SqlArrays.of("integer", limits, QueueLimits::concurrency))
 			.addValue("total", SqlArrays.of("integer", limits, QueueLimits::totalConcurrency))
 			.addValue("per_key", SqlArrays.of("integer", limits, QueueLimits::concurrencyPerKey))
-			.addValue("starts", SqlArrays.of("integer", limits, (limit) -> starts(limit.rate())))
-			.addValue("period_ms", SqlArrays.of("bigint", limits, (limit) -> millis(limit.rate())))
-			.addValue("key_starts", SqlArrays.of("integer", limits, (limit) -> starts(limit.ratePerKey())))
-			.addValue("key_period_ms", SqlArrays.of("bigint", limits, (limit) -> millis(limit.ratePerKey())));
+			.addValue("starts", SqlArrays.of("integer", limits, (limit) -> startsPerPeriod(limit.rate())))
+			.addValue("period_ms", SqlArrays.of("bigint", limits, (limit) -> periodMillis(limit.rate())))
+			.addValue("key_starts", SqlArrays.of("integer", limits, (limit) -> startsPerPeriod(limit.ratePerKey())))
+			.addValue("key_period_ms", SqlArrays.of("bigint", limits, (limit) -> periodMillis(limit.ratePerKey())));
 	}
 
-	private static @Nullable Integer starts(QueueLimits.@Nullable Rate rate) {
+	private static @Nullable Integer startsPerPeriod(QueueLimits.@Nullable Rate rate) {
 		return (rate != null) ? rate.starts() : null;
 	}
 
-	private static @Nullable Long millis(QueueLimits.@Nullable Rate rate) {
+	private static @Nullable Long periodMillis(QueueLimits.@Nullable Rate rate) {
 		return (rate != null) ? rate.period().toMillis() : null;
 	}
 
@@ -107,17 +107,17 @@ public final class BlockedReasons {
 
 		static Row read(ResultSet row, boolean ready) throws SQLException {
 			return new Row(row.getObject("held_id", UUID.class), row.getString("queue"), ready,
-					(row.getString("kind") != null) ? Hold.read(row) : null);
+					(row.getString("kind") != null) ? BlockedReason.read(row) : null);
 		}
 
 	}
 
-	private record Hold(String kind, String queue, @Nullable String name, @Nullable String filter,
+	private record BlockedReason(String kind, String queue, @Nullable String name, @Nullable String filter,
 			@Nullable String concurrencyKey, @Nullable Integer limit, @Nullable UUID jobId, @Nullable Instant until,
 			@Nullable Long count, @Nullable Long total, boolean isGroup, boolean isCapped) implements JobHold {
 
-		static Hold read(ResultSet row) throws SQLException {
-			return new Hold(row.getString("kind"), row.getString("queue"), row.getString("name"),
+		static BlockedReason read(ResultSet row) throws SQLException {
+			return new BlockedReason(row.getString("kind"), row.getString("queue"), row.getString("name"),
 					row.getString("filter"), row.getString("concurrency_key"), row.getObject("max", Integer.class),
 					row.getObject("job_id", UUID.class), SqlValues.instantOrNull(row, "until"),
 					row.getObject("count", Long.class), row.getObject("total", Long.class), row.getBoolean("is_group"),

@@ -30,7 +30,7 @@ public record ChainOfFailingJobs(@Nullable String schedule, String queue, ErrorG
 		return transaction.queryMany(FIND_FAILING_CHAINS,
 				new MapSqlParameterSource("min_setbacks", BlockedReasons.ATTEMPTS_NEEDING_ATTENTION),
 				(row, index) -> new ChainOfFailingJobs(row.getString("schedule"), row.getString("queue"),
-						ErrorGroups.superseded(row), row.getBoolean("keeps_failing")));
+						ErrorGroups.readSupersededGroup(row), row.getBoolean("keeps_failing")));
 	}
 
 }

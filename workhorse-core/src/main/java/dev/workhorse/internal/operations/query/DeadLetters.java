@@ -44,16 +44,16 @@ public final class DeadLetters {
 	}
 
 	public Page<DeadLetter> list(DeadLetterFilter filter, @Nullable String after, int max) {
-		MapSqlParameterSource values = filtered(ListedRow.values(after, max), filter);
-		return ListedRow.page(this.transaction.queryMany(LIST_DEAD_LETTERS, values, DeadLetters::listed), max);
+		MapSqlParameterSource values = addFilterParameters(ListedRow.pageParameters(after, max), filter);
+		return ListedRow.page(this.transaction.queryMany(LIST_DEAD_LETTERS, values, DeadLetters::readListedRow), max);
 	}
 
 	public List<DeadLetterGroup> groups(DeadLetterFilter filter) {
-		MapSqlParameterSource values = grouping(filter, false, false);
+		MapSqlParameterSource values = groupingParameters(filter, false, false);
 		if (this.transaction.query(FIND_OPEN_LETTER, new MapSqlParameterSource(), (row, index) -> true).isEmpty()) {
 			return List.of();
 		}
-		return group(values,
+		return queryGroups(values,
 				(row, index) -> new DeadLetterGroup(row.getString("type"), row.getString("error_type"),
 						row.getLong("jobs"), SqlValues.instant(row, "first_at"), SqlValues.instant(row, "latest_at"),
 						row.getObject("latest_id", UUID.class), row.getString("error_message")))
@@ -68,36 +68,36 @@ public final class DeadLetters {
 	 * Group the dead letters by error, leaving out those that failed only because another
 	 * job failed.
 	 */
-	public Excerpt<ErrorGroup> causes() {
+	public Excerpt<ErrorGroup> rootFailuresByError() {
 		return byError(DeadLetterFilter.all(), true);
 	}
 
 	private Excerpt<ErrorGroup> byError(DeadLetterFilter filter, boolean onlyCauses) {
-		return group(grouping(filter, true, onlyCauses), ErrorGroups::deadLetters);
+		return queryGroups(groupingParameters(filter, true, onlyCauses), ErrorGroups::readDeadLetterGroup);
 	}
 
-	private <T> Excerpt<T> group(MapSqlParameterSource values, RowMapper<T> mapper) {
-		List<Row<T>> rows = this.transaction.queryMany(GROUP_DEAD_LETTERS, values,
-				(row, index) -> new Row<>((row.getString("type") != null)
+	private <T> Excerpt<T> queryGroups(MapSqlParameterSource values, RowMapper<T> mapper) {
+		List<GroupRow<T>> rows = this.transaction.queryMany(GROUP_DEAD_LETTERS, values,
+				(row, index) -> new GroupRow<>((row.getString("type") != null)
 						? Optional.ofNullable(mapper.mapRow(row, index)) : Optional.<T>empty(),
 						row.getBoolean("capped")));
 		return new Excerpt<>(rows.stream().flatMap((row) -> row.group().stream()).toList(),
 				rows.size() >= Bounds.MAX_PAGE || rows.get(0).capped());
 	}
 
-	private static MapSqlParameterSource grouping(DeadLetterFilter filter, boolean byCause, boolean onlyCauses) {
-		return filtered(new MapSqlParameterSource("max_scanned", ListedRow.MAX_SCANNED), filter)
+	private static MapSqlParameterSource groupingParameters(DeadLetterFilter filter, boolean byCause, boolean onlyCauses) {
+		return addFilterParameters(new MapSqlParameterSource("max_scanned", ListedRow.MAX_SCANNED_ROWS), filter)
 			.addValue("by_cause", byCause)
 			.addValue("only_causes", onlyCauses);
 	}
 
 	public boolean areCountsCapped(DeadLetterFilter filter) {
-		MapSqlParameterSource values = filtered(new MapSqlParameterSource("max_scanned", ListedRow.MAX_SCANNED),
+		MapSqlParameterSource values = addFilterParameters(new MapSqlParameterSource("max_scanned", ListedRow.MAX_SCANNED_ROWS),
 				filter);
 		return !this.transaction.query(FIND_UNCOUNTED_LETTER, values, (row, index) -> true).isEmpty();
 	}
 
-	public static MapSqlParameterSource filtered(MapSqlParameterSource values, DeadLetterFilter filter) {
+	public static MapSqlParameterSource addFilterParameters(MapSqlParameterSource values, DeadLetterFilter filter) {
 		return values.addValue("queue", filter.queue(), Types.VARCHAR)
 			.addValue("type", filter.type(), Types.VARCHAR)
 			.addValue("error_type", filter.errorType(), Types.VARCHAR)
@@ -105,7 +105,7 @@ public final class DeadLetters {
 			.addValue("failed_until", SqlValues.utc(filter.failedUntil()), Types.TIMESTAMP_WITH_TIMEZONE);
 	}
 
-	private static ListedRow<DeadLetter> listed(ResultSet row, int index) throws SQLException {
+	private static ListedRow<DeadLetter> readListedRow(ResultSet row, int index) throws SQLException {
 		DeadLetter deadLetter = new DeadLetter(row.getObject("id", UUID.class), row.getString("queue"),
 				row.getString("type"), SqlValues.texts(row, "tags"), row.getInt("attempt"),
 				SqlValues.instant(row, "finished_at"), row.getString("error_type"), row.getString("error_message"),
@@ -117,7 +117,7 @@ public final class DeadLetters {
 		return SqlValues.ids(row, "redriven_as");
 	}
 
-	private record Row<T>(Optional<T> group, boolean capped) {
+	private record GroupRow<T>(Optional<T> group, boolean capped) {
 	}
 
 }

@@ -28,25 +28,25 @@ final class ErrorGroups {
 	private ErrorGroups() {
 	}
 
-	static Excerpt<ErrorGroup> retrying(CallerTransaction transaction) {
+	static Excerpt<ErrorGroup> groupRetryingJobs(CallerTransaction transaction) {
 		List<Row> rows = transaction
 			.queryMany(
-					GROUP_RETRYING_JOBS, new MapSqlParameterSource("max_scanned", ListedRow.MAX_SCANNED), (row,
-							index) -> new Row(group(row, SqlValues.instantOrNull(row, "next_attempt_at"),
+					GROUP_RETRYING_JOBS, new MapSqlParameterSource("max_scanned", ListedRow.MAX_SCANNED_ROWS), (row,
+							index) -> new Row(readGroup(row, SqlValues.instantOrNull(row, "next_attempt_at"),
 									failuresPerMinute(row), 0, row.getLong("postponements")),
 									row.getBoolean("capped")));
 		return new Excerpt<>(rows.stream().map(Row::group).toList(), rows.stream().anyMatch(Row::capped));
 	}
 
-	static ErrorGroup deadLetters(ResultSet row, int index) throws SQLException {
-		return group(row, null, List.of(), row.getLong("held_by_failure_handler"), 0);
+	static ErrorGroup readDeadLetterGroup(ResultSet row, int index) throws SQLException {
+		return readGroup(row, null, List.of(), row.getLong("held_by_failure_handler"), 0);
 	}
 
-	static ErrorGroup superseded(ResultSet row) throws SQLException {
-		return group(row, null, List.of(), 0, 0);
+	static ErrorGroup readSupersededGroup(ResultSet row) throws SQLException {
+		return readGroup(row, null, List.of(), 0, 0);
 	}
 
-	private static ErrorGroup group(ResultSet row, @Nullable Instant nextAttemptAt, List<Long> failuresPerMinute,
+	private static ErrorGroup readGroup(ResultSet row, @Nullable Instant nextAttemptAt, List<Long> failuresPerMinute,
 			long heldByFailureHandler, long postponements) throws SQLException {
 		return new Group(row.getString("type"), row.getString("error_name"), row.getString("error_type"),
 				row.getString("cause"), row.getString("error_message"), row.getLong("jobs"),

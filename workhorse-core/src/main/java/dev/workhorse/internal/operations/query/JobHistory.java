@@ -36,20 +36,20 @@ final class JobHistory {
 		this.jobId = jobId;
 	}
 
-	Excerpt<TimelineEntry> latestEntries(int max, boolean withChildren) {
-		return latest(max,
-				this.transaction.query(FIND_TIMELINE, values(max + 1L).addValue("with_children", withChildren),
+	Excerpt<TimelineEntry> latestTimelineEntries(int max, boolean withChildren) {
+		return keepLastRows(max,
+				this.transaction.query(FIND_TIMELINE, jobParameters(max + 1L).addValue("with_children", withChildren),
 						(row, index) -> new TimelineEntry(SqlValues.instant(row, "at"), row.getString("kind"),
 								row.getObject("attempt", Integer.class), row.getString("by"),
 								row.getString("reason"))));
 	}
 
 	List<JobStep> firstSteps(int max) {
-		return steps(values(max).addValue("with_children", true).addValue("latest", false));
+		return steps(jobParameters(max).addValue("with_children", true).addValue("latest", false));
 	}
 
 	Excerpt<JobStep> latestSteps(int max, boolean withChildren) {
-		return latest(max, steps(values(max + 1L).addValue("with_children", withChildren).addValue("latest", true)));
+		return keepLastRows(max, steps(jobParameters(max + 1L).addValue("with_children", withChildren).addValue("latest", true)));
 	}
 
 	private List<JobStep> steps(MapSqlParameterSource values) {
@@ -60,19 +60,19 @@ final class JobHistory {
 	}
 
 	Excerpt<FailedAttempt> latestFailures(int max) {
-		return latest(max,
-				this.transaction.query(LIST_FAILED_ATTEMPTS, values(max + 1L),
+		return keepLastRows(max,
+				this.transaction.query(LIST_FAILED_ATTEMPTS, jobParameters(max + 1L),
 						(row, index) -> new Failure(row.getInt("attempt"), SqlValues.instant(row, "at"),
 								row.getString("node"), row.getString("cause"), SqlValues.texts(row, "log"),
 								row.getLong("dropped_lines"))));
 	}
 
-	private MapSqlParameterSource values(long rows) {
+	private MapSqlParameterSource jobParameters(long rows) {
 		return new MapSqlParameterSource("id", this.jobId).addValue("max_rows", rows);
 	}
 
 	// The statements read one row more than is shown, to tell whether there are more.
-	private static <T> Excerpt<T> latest(int max, List<T> rows) {
+	private static <T> Excerpt<T> keepLastRows(int max, List<T> rows) {
 		return new Excerpt<>(rows.subList(Math.max(0, rows.size() - max), rows.size()), rows.size() > max);
 	}
 

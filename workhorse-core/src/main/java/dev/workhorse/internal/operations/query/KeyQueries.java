@@ -44,7 +44,7 @@ public final class KeyQueries {
 
 	private static final SqlStatement FIND_KEYS = SqlStatement.load(KeyQueries.class, "find-keys.sql");
 
-	private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{12,64}");
+	private static final Pattern DIGEST_PREFIX_PATTERN = Pattern.compile("[0-9a-f]{12,64}");
 
 	private static final Forecast FREE_KEY_FORECAST = new Forecast(EnqueueOutcome.ACCEPTED.label(),
 			EnqueueOutcome.ACCEPTED.label());
@@ -63,17 +63,17 @@ public final class KeyQueries {
 		return this.transaction
 			.query(EXPLAIN_KEY, new MapSqlParameterSource("key_hash", digest.bytes()),
 					(row, index) -> explain(key, digest,
-							new OwnerState(readHolder(row), row.getBoolean("unstarted"), row.getBoolean("erased"),
+							new KeyOwnerState(readHolder(row), row.getBoolean("unstarted"), row.getBoolean("erased"),
 									row.getBoolean("follow_up"))))
 			.stream()
 			.findFirst()
 			.orElseGet(() -> explain(key, digest, null));
 	}
 
-	private static KeyExplanation explain(EnqueueKey key, KeyDigest digest, @Nullable OwnerState owner) {
+	private static KeyExplanation explain(EnqueueKey key, KeyDigest digest, @Nullable KeyOwnerState owner) {
 		Map<KeyMode, Forecast> forecasts = new EnumMap<>(KeyMode.class);
 		for (KeyMode mode : KeyMode.values()) {
-			forecasts.put(mode, (owner != null) ? forecast(mode, owner) : FREE_KEY_FORECAST);
+			forecasts.put(mode, (owner != null) ? forecastEnqueueOutcome(mode, owner) : FREE_KEY_FORECAST);
 		}
 		return new KeyExplanation(key.scope(), key.preview(), digest.text(), (owner != null) ? owner.holder() : null,
 				forecasts);
@@ -85,7 +85,7 @@ public final class KeyQueries {
 				SqlValues.instant(row, "key_expires_at"), row.getBoolean("live"));
 	}
 
-	private static Forecast forecast(KeyMode mode, OwnerState owner) {
+	private static Forecast forecastEnqueueOutcome(KeyMode mode, KeyOwnerState owner) {
 		boolean sameMode = mode.label().equals(owner.holder().mode());
 		boolean pending = sameMode && mode == KeyMode.DEBOUNCE && owner.unstarted();
 		if (!owner.holder().live() && !pending) {
@@ -93,7 +93,7 @@ public final class KeyQueries {
 		}
 		if (mode == KeyMode.DEBOUNCE) {
 			String answer = (sameMode) ? debounceOutcome(owner)
-					: nonReplaceable(NonReplaceableReason.INCOMPATIBLE_KEY_MODE);
+					: nonReplaceableOutcomeLabel(NonReplaceableReason.INCOMPATIBLE_KEY_MODE);
 			return new Forecast(answer, answer);
 		}
 		if (!sameMode) {
@@ -105,16 +105,16 @@ public final class KeyQueries {
 		return new Forecast(repeat, (owner.erased()) ? repeat : "conflict");
 	}
 
-	private static String debounceOutcome(OwnerState owner) {
+	private static String debounceOutcome(KeyOwnerState owner) {
 		if (owner.unstarted()) {
 			return (owner.followUp() || owner.holder().live()) ? EnqueueOutcome.REPLACED.label()
-					: nonReplaceable(NonReplaceableReason.WINDOW_ELAPSED_PENDING);
+					: nonReplaceableOutcomeLabel(NonReplaceableReason.WINDOW_ELAPSED_PENDING);
 		}
 		return (owner.followUp() && !owner.erased()) ? EnqueueOutcome.ACCEPTED.label()
-				: nonReplaceable(NonReplaceableReason.NOT_PENDING);
+				: nonReplaceableOutcomeLabel(NonReplaceableReason.NOT_PENDING);
 	}
 
-	private static String nonReplaceable(NonReplaceableReason reason) {
+	private static String nonReplaceableOutcomeLabel(NonReplaceableReason reason) {
 		return EnqueueOutcome.NON_REPLACEABLE.label() + "/" + reason.label();
 	}
 
@@ -144,7 +144,7 @@ public final class KeyQueries {
 	 * Find up to two reserved keys whose hash starts with the given hex digest.
 	 */
 	public List<LiveKey> find(@Nullable String scope, String digest) {
-		if (!DIGEST.matcher(digest).matches()) {
+		if (!DIGEST_PREFIX_PATTERN.matcher(digest).matches()) {
 			throw new InvalidRequestException("digest", "12 to 64 lower-case hex characters", "something else");
 		}
 		return this.transaction.query(FIND_KEY_HOLDERS,
@@ -158,7 +158,7 @@ public final class KeyQueries {
 				SqlValues.instantOrNull(row, "key_expires_at"));
 	}
 
-	private record OwnerState(Holder holder, boolean unstarted, boolean erased, boolean followUp) {
+	private record KeyOwnerState(Holder holder, boolean unstarted, boolean erased, boolean followUp) {
 	}
 
 }

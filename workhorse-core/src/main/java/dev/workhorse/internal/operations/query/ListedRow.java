@@ -32,7 +32,7 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 record ListedRow<T>(T item, boolean matchesFilter, int number, String next) {
 
 	/** The max number of rows that one page scans. */
-	static final int MAX_SCANNED = 10_000;
+	static final int MAX_SCANNED_ROWS = 10_000;
 
 	/** The years that are valid in both PostgreSQL and Java. */
 	private static final ValueRange VALID_YEARS = ValueRange.of(1970, 9999);
@@ -43,7 +43,7 @@ record ListedRow<T>(T item, boolean matchesFilter, int number, String next) {
 
 	static <T> Page<T> page(List<ListedRow<T>> rows, int max) {
 		ListedRow<T> last = (rows.isEmpty()) ? null : rows.get(rows.size() - 1);
-		boolean more = last != null && (rows.size() == max || last.number == MAX_SCANNED);
+		boolean more = last != null && (rows.size() == max || last.number == MAX_SCANNED_ROWS);
 		return new Page<>(rows.stream().filter(ListedRow::matchesFilter).map(ListedRow::item).toList(),
 				(more && last != null) ? last.next : null);
 	}
@@ -52,7 +52,7 @@ record ListedRow<T>(T item, boolean matchesFilter, int number, String next) {
 	 * Build the SQL parameters for reading a page.
 	 * @param after the {@code next} cursor of the previous page
 	 */
-	static MapSqlParameterSource values(@Nullable String after, int max) {
+	static MapSqlParameterSource pageParameters(@Nullable String after, int max) {
 		OffsetDateTime at = null;
 		UUID id = null;
 		if (after != null) {
@@ -66,7 +66,7 @@ record ListedRow<T>(T item, boolean matchesFilter, int number, String next) {
 				throw new InvalidRequestException("after", "the 'next' cursor from the same list", "something else");
 			}
 		}
-		return new MapSqlParameterSource("max_rows", Bounds.page(max)).addValue("max_scanned", MAX_SCANNED)
+		return new MapSqlParameterSource("max_rows", Bounds.page(max)).addValue("max_scanned", MAX_SCANNED_ROWS)
 			.addValue("after_at", at, Types.TIMESTAMP_WITH_TIMEZONE)
 			.addValue("after_id", id, Types.OTHER);
 	}

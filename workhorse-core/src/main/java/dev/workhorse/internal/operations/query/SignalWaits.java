@@ -32,7 +32,7 @@ public final class SignalWaits {
 	}
 
 	public Page<SignalWait> list(@Nullable String after, int max) {
-		MapSqlParameterSource values = ListedRow.values(after, max).addValue("nil", new UUID(0, 0));
+		MapSqlParameterSource values = ListedRow.pageParameters(after, max).addValue("nil", new UUID(0, 0));
 		return ListedRow.page(this.transaction.query(LIST_SIGNAL_WAITS, values, (row, index) -> {
 			SignalWait wait = read(row, index);
 			return ListedRow.of(row, wait, wait.since(), wait.jobId());

@@ -30,7 +30,7 @@ record StoredPause(String queue, String source, Instant pausedAt, String by, Str
 				SqlValues.instantOrNull(row, "next_probe_at"), null);
 	}
 
-	StoredPause with(@Nullable QueueError lastError) {
+	StoredPause withLastError(@Nullable QueueError lastError) {
 		return new StoredPause(this.queue, this.source, this.pausedAt, this.by, this.reason, this.until,
 				this.nextProbeAt, lastError);
 	}

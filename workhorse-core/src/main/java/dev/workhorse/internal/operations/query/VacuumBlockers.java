@@ -44,13 +44,13 @@ public final class VacuumBlockers {
 		}
 		return this.transaction
 			.<VacuumBlocker>query(FIND_VACUUM_BLOCKER, new MapSqlParameterSource(),
-					(row, index) -> new Found(row.getString("kind"), PrintableText.of(row.getString("description")),
+					(row, index) -> new FoundBlocker(row.getString("kind"), PrintableText.of(row.getString("description")),
 							SqlValues.instant(row, "since")))
 			.stream()
 			.findFirst();
 	}
 
-	private record Found(String kind, String description, Instant since) implements VacuumBlocker {
+	private record FoundBlocker(String kind, String description, Instant since) implements VacuumBlocker {
 	}
 
 }

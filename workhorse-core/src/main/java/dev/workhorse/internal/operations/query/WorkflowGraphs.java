@@ -39,12 +39,12 @@ public final class WorkflowGraphs {
 	 */
 	private static final int MAX_ROWS = 50_000;
 
-	private static final List<String> WORST_FIRST = List.of("failed", "retrying", "running", "ready", "scheduled",
+	private static final List<String> STATES_WORST_FIRST = List.of("failed", "retrying", "running", "ready", "scheduled",
 			"waiting", "cancelled", "removed", "succeeded");
 
 	private final WorkflowJobs jobs;
 
-	private final int maxWalked;
+	private final int maxWalkedJobsAndLinks;
 
 	private final int maxRows;
 
@@ -54,26 +54,26 @@ public final class WorkflowGraphs {
 	}
 
 	public WorkflowGraphs(CallerTransaction transaction,
-			Function<Collection<UUID>, Map<UUID, List<JobHold>>> blockedReasons, int maxWalked, int maxRows) {
+			Function<Collection<UUID>, Map<UUID, List<JobHold>>> blockedReasons, int maxWalkedJobsAndLinks, int maxRows) {
 		this.jobs = new WorkflowJobs(transaction, blockedReasons);
-		this.maxWalked = maxWalked;
+		this.maxWalkedJobsAndLinks = maxWalkedJobsAndLinks;
 		this.maxRows = maxRows;
 	}
 
 	public Optional<WorkflowGraph> find(UUID jobId) {
 		MapSqlParameterSource values = new MapSqlParameterSource("workflow_id", Objects.requireNonNull(jobId, "jobId"))
-			.addValue("max_walked", this.maxWalked)
+			.addValue("max_walked", this.maxWalkedJobsAndLinks)
 			.addValue("max_rows", this.maxRows);
 		WorkflowLayout layout = new WorkflowLayout();
 		List<Boolean> capped = this.jobs.query(READ_WORKFLOW, values, (row, index) -> {
-			add(layout, row);
+			addEdgeOrVertex(layout, row);
 			return row.getBoolean("capped") || index + 1 == this.maxRows;
 		});
 		return (capped.isEmpty()) ? Optional.empty()
 				: Optional.of(new Graph(nodes(layout.computeNodes()), capped.contains(true)));
 	}
 
-	private static void add(WorkflowLayout layout, ResultSet row) throws SQLException {
+	private static void addEdgeOrVertex(WorkflowLayout layout, ResultSet row) throws SQLException {
 		UUID id = row.getObject("id", UUID.class);
 		String kind = row.getString("kind");
 		if (kind != null) {
@@ -93,10 +93,10 @@ public final class WorkflowGraphs {
 			}
 		}
 		Map<UUID, WorkflowJob> firsts = this.jobs
-			.describe(folds.stream().flatMap((fold) -> byState(fold).stream()).map((part) -> part.get(0).id).toList());
+			.describe(folds.stream().flatMap((fold) -> groupVerticesByState(fold).stream()).map((part) -> part.get(0).id).toList());
 		List<WorkflowGraph.Node> nodes = new ArrayList<>();
 		for (MergedNode fold : folds) {
-			List<WorkflowGraph.Part> parts = byState(fold).stream().map((part) -> part(part, firsts)).toList();
+			List<WorkflowGraph.Part> parts = groupVerticesByState(fold).stream().map((part) -> part(part, firsts)).toList();
 			nodes.add(new Node(fold.stage(), edges(fold, nodes.size(), indexes), parts,
 					fold.common((vertex) -> vertex.type), fold.common((vertex) -> vertex.groupId),
 					fold.common((vertex) -> vertex.parentId), fold.steps(),
@@ -110,13 +110,13 @@ public final class WorkflowGraphs {
 		return new Part(first.state, vertices.stream().mapToLong((vertex) -> vertex.jobs).sum(), firsts.get(first.id));
 	}
 
-	private static List<List<Vertex>> byState(MergedNode fold) {
+	private static List<List<Vertex>> groupVerticesByState(MergedNode fold) {
 		return fold.vertices()
 			.stream()
 			.collect(Collectors.groupingBy((vertex) -> vertex.state, LinkedHashMap::new, Collectors.toList()))
 			.values()
 			.stream()
-			.sorted(Comparator.comparing((part) -> WORST_FIRST.indexOf(part.get(0).state)))
+			.sorted(Comparator.comparing((part) -> STATES_WORST_FIRST.indexOf(part.get(0).state)))
 			.toList();
 	}
 

@@ -32,7 +32,7 @@ final class WorkflowJobs {
 	private static final SqlStatement DESCRIBE_WORKFLOW_JOBS = SqlStatement.load(WorkflowJobs.class,
 			"describe-workflow-jobs.sql");
 
-	private static final int MAX_MESSAGE_LENGTH = 500;
+	private static final int MAX_ERROR_MESSAGE_LENGTH = 500;
 
 	private final CallerTransaction transaction;
 
@@ -51,7 +51,7 @@ final class WorkflowJobs {
 		if (!jobIds.isEmpty()) {
 			Map<UUID, List<JobHold>> blockedReasons = blockedReasons(jobIds);
 			MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(jobIds))
-				.addValue("max_message", MAX_MESSAGE_LENGTH);
+				.addValue("max_message", MAX_ERROR_MESSAGE_LENGTH);
 			query(DESCRIBE_WORKFLOW_JOBS, values, (row, index) -> read(row, blockedReasons))
 				.forEach((job) -> jobs.put(job.id(), job));
 		}

@@ -44,12 +44,12 @@ final class WorkflowLayout {
 			(vertex) -> Arrays.asList(vertex.type, vertex.groupId), (vertex) -> Arrays.asList(vertex.type),
 			(vertex) -> Arrays.asList(vertex.groupId, vertex.parentId), (vertex) -> List.of());
 
-	private final Map<UUID, Vertex> vertices = new TreeMap<>();
+	private final Map<UUID, Vertex> verticesById = new TreeMap<>();
 
 	private final List<StoredEdge> edges = new ArrayList<>();
 
 	void add(Vertex vertex) {
-		this.vertices.put(vertex.id, vertex);
+		this.verticesById.put(vertex.id, vertex);
 	}
 
 	void addEdge(UUID from, UUID to, String kind) {
@@ -60,7 +60,7 @@ final class WorkflowLayout {
 	 * Compute the nodes of the graph, ordered by stage. Call this method only once.
 	 */
 	List<MergedNode> computeNodes() {
-		List<List<List<Vertex>>> stages = groupLayersIntoStages(layers());
+		List<List<List<Vertex>>> stages = groupLayersIntoStages(sortIntoLayers());
 		int size = (stages.size() + MAX_STAGES - 1) / MAX_STAGES;
 		List<MergedNode> folds = new ArrayList<>();
 		for (int from = 0; from < stages.size(); from += size) {
@@ -78,10 +78,10 @@ final class WorkflowLayout {
 
 	// Sorts the jobs into layers with Kahn's algorithm, so that each job comes after all
 	// jobs that have an edge to it.
-	private List<List<Vertex>> layers() {
-		Map<Vertex, List<Vertex>> followers = connect();
+	private List<List<Vertex>> sortIntoLayers() {
+		Map<Vertex, List<Vertex>> followers = linkVerticesToFollowers();
 		Map<Vertex, Integer> open = new LinkedHashMap<>();
-		this.vertices.values().forEach((vertex) -> open.put(vertex, vertex.incoming.size()));
+		this.verticesById.values().forEach((vertex) -> open.put(vertex, vertex.incoming.size()));
 		Deque<Vertex> next = new ArrayDeque<>(
 				open.keySet().stream().filter((vertex) -> vertex.incoming.isEmpty()).toList());
 		next.forEach(open::remove);
@@ -108,20 +108,20 @@ final class WorkflowLayout {
 				vertex.layer = later.stream().mapToInt((follower) -> follower.layer).min().orElseThrow() - 1;
 			}
 		});
-		return List.copyOf(this.vertices.values()
+		return List.copyOf(this.verticesById.values()
 			.stream()
 			.collect(Collectors.groupingBy((vertex) -> vertex.layer, TreeMap::new, Collectors.toList()))
 			.values());
 	}
 
-	private Map<Vertex, List<Vertex>> connect() {
+	private Map<Vertex, List<Vertex>> linkVerticesToFollowers() {
 		Map<Vertex, List<Vertex>> followers = new HashMap<>();
 		for (StoredEdge edge : this.edges) {
-			Vertex from = this.vertices.get(edge.from());
-			Vertex to = this.vertices.get(edge.to());
+			Vertex from = this.verticesById.get(edge.from());
+			Vertex to = this.verticesById.get(edge.to());
 			if (from != null && to != null) {
 				followers.computeIfAbsent(from, (key) -> new ArrayList<>()).add(to);
-				to.incoming.add(new Incoming(from, edge.kind()));
+				to.incoming.add(new IncomingEdge(from, edge.kind()));
 				if (edge.kind().equals("member") && from.groupId == null) {
 					from.groupId = to.id;
 				}
@@ -188,7 +188,7 @@ final class WorkflowLayout {
 
 		final boolean hasStart;
 
-		final List<Incoming> incoming = new ArrayList<>();
+		final List<IncomingEdge> incoming = new ArrayList<>();
 
 		@Nullable UUID groupId;
 
@@ -216,7 +216,7 @@ final class WorkflowLayout {
 	 * @param from the prerequisite or parent
 	 * @param kind the kind of link, or {@code child}
 	 */
-	record Incoming(Vertex from, String kind) {
+	record IncomingEdge(Vertex from, String kind) {
 
 	}
 

@@ -35,7 +35,7 @@ public final class Dismissals {
 	 * @return how many were dismissed now
 	 */
 	public int dismissSlice(Session session, List<UUID> jobIds, Audit audit) {
-		return RecoveryLock.run(session, jobIds, (lock) -> dismissLocked(session.jdbc(), jobIds, audit));
+		return RecoveryLock.runWithJobsLocked(session, jobIds, (lock) -> dismissLocked(session.jdbc(), jobIds, audit));
 	}
 
 	private static int dismissLocked(SchemaJdbc jdbc, List<UUID> jobIds, Audit audit) {

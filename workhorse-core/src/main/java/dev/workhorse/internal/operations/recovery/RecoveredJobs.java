@@ -46,8 +46,8 @@ final class RecoveredJobs {
 		// The runs of recurring jobs are blocked first. Unblock them here only in a
 		// transaction that Workhorse began itself. Unblocking takes a lock that stops all
 		// schedules from firing, and a caller's transaction may be long.
-		if (RecoveredOccurrences.block(jdbc, jobIds) && session.isOwn()) {
-			toWake.addAll(RecoveredOccurrences.releaseInTransaction(jdbc));
+		if (RecoveredOccurrences.blockToPreventOverlap(jdbc, jobIds) && session.isOwn()) {
+			toWake.addAll(RecoveredOccurrences.unblockNextRunsInTransaction(jdbc));
 		}
 		this.transaction.afterCommit(() -> {
 			toWake.forEach((queue) -> this.wakeUps.accepted(queue, 0));

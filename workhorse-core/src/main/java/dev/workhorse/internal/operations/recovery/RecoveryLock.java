@@ -29,7 +29,7 @@ final class RecoveryLock {
 
 	private final SchemaJdbc jdbc;
 
-	private final Set<UUID> locked = new HashSet<>();
+	private final Set<UUID> lockedJobIds = new HashSet<>();
 
 	private RecoveryLock(SchemaJdbc jdbc) {
 		this.jdbc = jdbc;
@@ -37,10 +37,10 @@ final class RecoveryLock {
 
 	/**
 	 * Lock jobs and their ancestors until the session's transaction ends, and run a
-	 * recovery. If the recovery {@link #add adds} a job that another transaction has
+	 * recovery. If the recovery {@link #lockMoreJobs adds} a job that another transaction has
 	 * locked, roll back, wait for that job, and run the recovery again.
 	 */
-	static <T> T run(Session session, List<UUID> jobIds, Function<RecoveryLock, T> recovery) {
+	static <T> T runWithJobsLocked(Session session, List<UUID> jobIds, Function<RecoveryLock, T> recovery) {
 		session.begin();
 		SchemaJdbc jdbc = session.jdbc();
 		// Keep maintenance out, because it decides from a snapshot and could remove a job
@@ -50,7 +50,7 @@ final class RecoveryLock {
 			for (int round = 0; round < RetryRounds.MAX; round++) {
 				try {
 					RecoveryLock lock = new RecoveryLock(jdbc);
-					lock.add(jobIds);
+					lock.lockMoreJobs(jobIds);
 					return recovery.apply(lock);
 				}
 				catch (BusyException ex) {
@@ -66,8 +66,8 @@ final class RecoveryLock {
 	 * Lock further jobs and their ancestors.
 	 * @return whether any job was newly locked, and so may have changed since it was read
 	 */
-	boolean add(List<UUID> jobIds) {
-		List<UUID> missing = jobIds.stream().filter(this.locked::add).toList();
+	boolean lockMoreJobs(List<UUID> jobIds) {
+		List<UUID> missing = jobIds.stream().filter(this.lockedJobIds::add).toList();
 		if (missing.isEmpty()) {
 			return false;
 		}

@@ -46,20 +46,20 @@ public final class Redrives {
 
 	private static final SqlStatement COPY_LINKS = SqlStatement.load(Redrives.class, "copy-links.sql");
 
-	private static final String SCOPE = "redrive";
+	private static final String REQUEST_KEY_SCOPE = "redrive";
 
 	private final CallerTransaction transaction;
 
 	private final KeyHasher hasher;
 
-	private final RecoveredJobs recovered;
+	private final RecoveredJobs recoveredJobs;
 
-	private final TimeOrderedIds ids = new TimeOrderedIds();
+	private final TimeOrderedIds idGenerator = new TimeOrderedIds();
 
 	public Redrives(CallerTransaction transaction, KeyHasher hasher, WakeUps wakeUps) {
 		this.transaction = transaction;
 		this.hasher = hasher;
-		this.recovered = new RecoveredJobs(transaction, wakeUps);
+		this.recoveredJobs = new RecoveredJobs(transaction, wakeUps);
 	}
 
 	/**
@@ -70,10 +70,10 @@ public final class Redrives {
 	 */
 	public List<UUID> redriveSlice(Session session, List<UUID> jobIds, String requestId, Audit audit) {
 		List<KeyDigest> requests = jobIds.stream()
-			.map((jobId) -> this.hasher.digest(KeySpace.REDRIVE, new EnqueueKey(SCOPE, requestId + "/" + jobId)))
+			.map((jobId) -> this.hasher.digest(KeySpace.REDRIVE, new EnqueueKey(REQUEST_KEY_SCOPE, requestId + "/" + jobId)))
 			.toList();
-		MapSqlParameterSource values = values(jobIds, requests, audit).addValue("in_bulk", true);
-		return RecoveryLock.run(session, jobIds,
+		MapSqlParameterSource values = redriveParameters(jobIds, requests, audit).addValue("in_bulk", true);
+		return RecoveryLock.runWithJobsLocked(session, jobIds,
 				(lock) -> createRedriveJobs(session, values).stream()
 					.filter(RedriveResult::created)
 					.map(RedriveResult::deadLetter)
@@ -81,23 +81,23 @@ public final class Redrives {
 	}
 
 	public Redrive redrive(UUID jobId, String requestId, Audit audit) {
-		EnqueueKey request = new EnqueueKey(SCOPE, Bounds.key("requestId", requestId));
+		EnqueueKey request = new EnqueueKey(REQUEST_KEY_SCOPE, Bounds.key("requestId", requestId));
 		KeyDigest digest = this.hasher.digest(KeySpace.REDRIVE, request);
-		MapSqlParameterSource values = values(List.of(jobId), List.of(digest), audit).addValue("in_bulk", false);
-		RedriveResult answer = this.transaction.writeMany("redrive a job", (session) -> RecoveryLock.run(session,
+		MapSqlParameterSource values = redriveParameters(List.of(jobId), List.of(digest), audit).addValue("in_bulk", false);
+		RedriveResult answer = this.transaction.writeMany("redrive a job", (session) -> RecoveryLock.runWithJobsLocked(session,
 				List.of(jobId), (lock) -> redriveUntilConclusive(session, jobId, values)));
 		UUID job = Objects.requireNonNull(answer.job());
 		if (!jobId.equals(answer.redriveOf())) {
-			throw new EnqueueIdempotencyConflictException(new Conflict(SCOPE, request.preview(), digest.text(),
+			throw new EnqueueIdempotencyConflictException(new Conflict(REQUEST_KEY_SCOPE, request.preview(), digest.text(),
 					request.length(), job, List.of("jobId"), List.of()), null);
 		}
 		return new Redrive(job, answer.created());
 	}
 
-	private MapSqlParameterSource values(List<UUID> jobIds, List<KeyDigest> requests, Audit audit) {
+	private MapSqlParameterSource redriveParameters(List<UUID> jobIds, List<KeyDigest> requests, Audit audit) {
 		return AuditValues.of(audit)
 			.addValue("ids", SqlArrays.uuid(jobIds))
-			.addValue("new_ids", SqlArrays.of("uuid", jobIds, (jobId) -> this.ids.next()))
+			.addValue("new_ids", SqlArrays.of("uuid", jobIds, (jobId) -> this.idGenerator.next()))
 			.addValue("requests", SqlArrays.of("bytea", requests, KeyDigest::bytes));
 	}
 
@@ -133,7 +133,7 @@ public final class Redrives {
 				jdbc.query(PASS_SCHEDULES_ON, pairs, (row, index) -> true);
 			}
 			jdbc.update(COPY_LINKS, pairs);
-			this.recovered.finishRecovery(session, jobs,
+			this.recoveredJobs.finishRecovery(session, jobs,
 					created.stream().map((answer) -> Objects.requireNonNull(answer.queue())).toList());
 		}
 		return answers;

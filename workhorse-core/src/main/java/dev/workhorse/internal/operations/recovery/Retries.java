@@ -46,32 +46,32 @@ public final class Retries {
 
 	private static final SqlStatement RETRY_JOBS = SqlStatement.load(Retries.class, "retry-jobs.sql").plannedAnew();
 
-	private static final UUID NO_JOB = new UUID(0, 0);
+	private static final UUID NO_JOB_ID = new UUID(0, 0);
 
 	private final CallerTransaction transaction;
 
 	private final KeyHasher hasher;
 
-	private final RecoveredJobs recovered;
+	private final RecoveredJobs recoveredJobs;
 
 	public Retries(CallerTransaction transaction, KeyHasher hasher, WakeUps wakeUps) {
 		this.transaction = transaction;
 		this.hasher = hasher;
-		this.recovered = new RecoveredJobs(transaction, wakeUps);
+		this.recoveredJobs = new RecoveredJobs(transaction, wakeUps);
 	}
 
 	public Retry retry(UUID jobId, String requestId, Audit audit) {
 		Request request = request(requestId, audit);
 		List<UUID> named = List.of(jobId);
-		return this.transaction.writeMany("retry a job", (session) -> RecoveryLock.run(session, named, (lock) -> {
-			State state = states(session.jdbc(), named, request, false).get(0);
+		return this.transaction.writeMany("retry a job", (session) -> RecoveryLock.runWithJobsLocked(session, named, (lock) -> {
+			JobRetryState state = readRetryStates(session.jdbc(), named, request, false).get(0);
 			if (state.repeated()) {
-				return new Retried(List.of());
+				return new RetryResult(List.of());
 			}
 			state.requireDeadLetter();
-			List<UUID> group = lockGroup(session.jdbc(), lock, named, (state.dismissed()) ? jobId : NO_JOB);
+			List<UUID> group = lockJobsRetriedTogether(session.jdbc(), lock, named, (state.dismissed()) ? jobId : NO_JOB_ID);
 			makeLiveAgain(session, group, request);
-			return new Retried(group);
+			return new RetryResult(group);
 		}));
 	}
 
@@ -80,33 +80,33 @@ public final class Retries {
 	 * retried, in the given order. Related jobs that failed with them, such as parents
 	 * and dependents, are retried too.
 	 */
-	public Slice retrySlice(Session session, List<UUID> jobIds, Request request) {
-		return RecoveryLock.run(session, jobIds, (lock) -> {
-			List<State> states = states(session.jdbc(), jobIds, request, true);
+	public SliceResult retrySlice(Session session, List<UUID> jobIds, Request request) {
+		return RecoveryLock.runWithJobsLocked(session, jobIds, (lock) -> {
+			List<JobRetryState> states = readRetryStates(session.jdbc(), jobIds, request, true);
 			List<UUID> open = retryableIds(states);
 			Set<UUID> inOrder = new LinkedHashSet<>(open);
 			if (!open.isEmpty()) {
-				List<UUID> relatives = lockGroup(session.jdbc(), lock, open, NO_JOB).stream()
+				List<UUID> relatives = lockJobsRetriedTogether(session.jdbc(), lock, open, NO_JOB_ID).stream()
 					.filter((jobId) -> !inOrder.contains(jobId))
 					.toList();
 				// A job that depends on several dead letters can fail again between the
 				// transactions that retry them. It is retried with each of them, but
 				// counted only once.
 				Set<UUID> counted = (relatives.isEmpty()) ? Set.of()
-						: alreadyRetriedIds(states(session.jdbc(), relatives, request, true));
+						: alreadyRetriedIds(readRetryStates(session.jdbc(), relatives, request, true));
 				inOrder.addAll(relatives);
 				makeLiveAgain(session, List.copyOf(inOrder), request);
 				inOrder.removeAll(counted);
 			}
-			return new Slice(List.copyOf(inOrder), alreadyRetriedIds(states));
+			return new SliceResult(List.copyOf(inOrder), alreadyRetriedIds(states));
 		});
 	}
 
 	/**
 	 * List the jobs that a retry of the given dead letters would make live again.
 	 */
-	public static List<UUID> relatives(SchemaJdbc jdbc, List<UUID> jobIds) {
-		return group(jdbc, jobIds, NO_JOB);
+	public static List<UUID> relatedDeadLetters(SchemaJdbc jdbc, List<UUID> jobIds) {
+		return findJobsRetriedTogether(jdbc, jobIds, NO_JOB_ID);
 	}
 
 	public Request request(String requestId, Audit audit) {
@@ -114,29 +114,29 @@ public final class Retries {
 		return new Request(HexFormat.of().formatHex(this.hasher.digest(KeySpace.REDRIVE, parts).bytes()), audit);
 	}
 
-	private static List<UUID> retryableIds(List<State> states) {
-		return states.stream().filter(State::isOpen).map(State::id).toList();
+	private static List<UUID> retryableIds(List<JobRetryState> states) {
+		return states.stream().filter(JobRetryState::isOpen).map(JobRetryState::id).toList();
 	}
 
-	private static Set<UUID> alreadyRetriedIds(List<State> states) {
-		return states.stream().filter(State::repeated).map(State::id).collect(Collectors.toSet());
+	private static Set<UUID> alreadyRetriedIds(List<JobRetryState> states) {
+		return states.stream().filter(JobRetryState::repeated).map(JobRetryState::id).collect(Collectors.toSet());
 	}
 
-	private static List<State> states(SchemaJdbc jdbc, List<UUID> jobIds, Request request, boolean inBulk) {
-		return jdbc.query(FIND_RETRY_STATES, request.values(jobIds).addValue("in_bulk", inBulk), State::read);
+	private static List<JobRetryState> readRetryStates(SchemaJdbc jdbc, List<UUID> jobIds, Request request, boolean inBulk) {
+		return jdbc.query(FIND_RETRY_STATES, request.values(jobIds).addValue("in_bulk", inBulk), JobRetryState::read);
 	}
 
-	private static List<UUID> group(SchemaJdbc jdbc, List<UUID> jobIds, UUID namedId) {
+	private static List<UUID> findJobsRetriedTogether(SchemaJdbc jdbc, List<UUID> jobIds, UUID namedId) {
 		return jdbc.query(FIND_RETRY_GROUP, JobIds.of(jobIds).addValue("named_id", namedId), JobIds::read);
 	}
 
 	// Finds and locks the jobs that must be retried together, and repeats until no new
 	// job turns up. The list is then complete, because a failure cannot spread to further
 	// jobs through a job that is locked.
-	private static List<UUID> lockGroup(SchemaJdbc jdbc, RecoveryLock lock, List<UUID> jobIds, UUID namedId) {
-		List<UUID> group = group(jdbc, jobIds, namedId);
-		while (lock.add(group)) {
-			group = group(jdbc, jobIds, namedId);
+	private static List<UUID> lockJobsRetriedTogether(SchemaJdbc jdbc, RecoveryLock lock, List<UUID> jobIds, UUID namedId) {
+		List<UUID> group = findJobsRetriedTogether(jdbc, jobIds, namedId);
+		while (lock.lockMoreJobs(group)) {
+			group = findJobsRetriedTogether(jdbc, jobIds, namedId);
 		}
 		return group;
 	}
@@ -146,7 +146,7 @@ public final class Retries {
 		MapSqlParameterSource values = request.values(group);
 		jdbc.update(RESTART_WAITS, values);
 		jdbc.update(RESUME_PARENTS, values);
-		this.recovered.finishRecovery(session, group,
+		this.recoveredJobs.finishRecovery(session, group,
 				jdbc.query(RETRY_JOBS, values, (row, index) -> row.getString("queue")));
 	}
 
@@ -171,14 +171,14 @@ public final class Retries {
 	 * including related jobs such as parents and dependents
 	 * @param repeated the given jobs that this request had retried before
 	 */
-	public record Slice(List<UUID> retried, Set<UUID> repeated) {
+	public record SliceResult(List<UUID> retried, Set<UUID> repeated) {
 	}
 
-	private record State(UUID id, boolean dead, boolean dismissed, boolean repeated, @Nullable UUID successor,
+	private record JobRetryState(UUID id, boolean dead, boolean dismissed, boolean repeated, @Nullable UUID successor,
 			@Nullable String obstacle) {
 
-		static State read(ResultSet row, int index) throws SQLException {
-			return new State(JobIds.read(row, index), row.getBoolean("dead"), row.getBoolean("dismissed"),
+		static JobRetryState read(ResultSet row, int index) throws SQLException {
+			return new JobRetryState(JobIds.read(row, index), row.getBoolean("dead"), row.getBoolean("dismissed"),
 					row.getBoolean("repeated"), row.getObject("successor_id", UUID.class), row.getString("obstacle"));
 		}
 
@@ -200,7 +200,7 @@ public final class Retries {
 
 	}
 
-	private record Retried(List<UUID> jobIds) implements Retry {
+	private record RetryResult(List<UUID> jobIds) implements Retry {
 
 		@Override
 		public boolean isRepeat() {

@@ -34,7 +34,7 @@ public final class JobSpans {
 
 	private static final int MAX_ROWS = Bounds.MAX_PAGE;
 
-	private static final int MAX_RELATED = 10_000;
+	private static final int MAX_RELATED_JOBS = 10_000;
 
 	private JobSpans() {
 	}
@@ -47,17 +47,17 @@ public final class JobSpans {
 	public static Excerpt<JobSpan> read(CallerTransaction transaction, UUID jobId, int maxChildren) {
 		MapSqlParameterSource values = new MapSqlParameterSource("id", jobId).addValue("max_rows", MAX_ROWS + 1)
 			.addValue("max_children", maxChildren + 1)
-			.addValue("max_related", MAX_RELATED);
+			.addValue("max_related", MAX_RELATED_JOBS);
 		// Read the steps before the job's state changes (moments). The state changes then
 		// include the claim in which each of those steps ran.
-		List<Span> steps = transaction.queryMany(LIST_STEP_TIMES, values, JobSpans::step);
+		List<Span> steps = transaction.queryMany(LIST_STEP_TIMES, values, JobSpans::readStepSpan);
 		List<Moment> moments = transaction.queryMany(LIST_JOB_MOMENTS, values, Moment::read);
 		if (moments.size() < 2) {
 			return new Excerpt<>(List.of(), false);
 		}
 		boolean capped = moments.stream().filter(Moment::counted).count() > MAX_ROWS;
 		NavigableSet<Instant> stored = steps.stream().map(Span::from).collect(Collectors.toCollection(TreeSet::new));
-		List<Span> phases = SpanBuilder.of(Moments.complete(moments), stored, capped);
+		List<Span> phases = SpanBuilder.of(Moments.fillInStartsAndAttempts(moments), stored, capped);
 		List<JobSpan> spans = new ArrayList<>(phases);
 		List<Span> own = withStartTimes(steps, phases).stream().filter((step) -> step.jobId() == null).toList();
 		spans.addAll(own.subList(Math.max(0, own.size() - MAX_ROWS), own.size()));
@@ -68,7 +68,7 @@ public final class JobSpans {
 		return new Excerpt<>(spans, capped || own.size() > MAX_ROWS);
 	}
 
-	private static Span step(ResultSet row, int index) throws SQLException {
+	private static Span readStepSpan(ResultSet row, int index) throws SQLException {
 		Instant at = SqlValues.instant(row, "stored_at");
 		Instant until = SqlValues.instantOrNull(row, "until");
 		UUID child = row.getObject("child_id", UUID.class);
@@ -84,7 +84,7 @@ public final class JobSpans {
 	 */
 	private static List<Span> withStartTimes(List<Span> steps, List<Span> phases) {
 		NavigableMap<Instant, Span> runs = new TreeMap<>();
-		phases.stream().filter((span) -> span.kind().equals(Span.RUNNING)).forEach((run) -> runs.put(run.from(), run));
+		phases.stream().filter((span) -> span.kind().equals(Span.RUNNING_KIND)).forEach((run) -> runs.put(run.from(), run));
 		List<Span> started = new ArrayList<>();
 		Instant previous = Instant.MIN;
 		for (Span step : steps) {

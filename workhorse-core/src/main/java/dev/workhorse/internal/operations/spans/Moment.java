@@ -38,7 +38,7 @@ record Moment(String kind, Instant at, @Nullable Integer attempt, @Nullable Stri
 				(row.getLong("times") > 1) ? SqlValues.instantOrNull(row, "since") : null, row.getBoolean("counted"));
 	}
 
-	boolean is(String kind) {
+	boolean hasKind(String kind) {
 		return this.kind.equals(kind);
 	}
 
@@ -46,7 +46,7 @@ record Moment(String kind, Instant at, @Nullable Integer attempt, @Nullable Stri
 	 * Return how the handler's call ended at this moment, or {@code null} if no call
 	 * ended here.
 	 */
-	@Nullable String ending() {
+	@Nullable String handlerCallOutcome() {
 		return switch (this.kind) {
 			// The attempt number is 0 if the job failed without running, as after a
 			// failed prerequisite.
@@ -61,7 +61,7 @@ record Moment(String kind, Instant at, @Nullable Integer attempt, @Nullable Stri
 		};
 	}
 
-	Moment with(@Nullable Integer attempt, @Nullable Instant startedAt) {
+	Moment withAttemptAndStart(@Nullable Integer attempt, @Nullable Instant startedAt) {
 		return new Moment(this.kind, this.at, attempt, this.name, startedAt, this.fencedAt, this.dueAt, this.open,
 				this.postponedSince, this.counted);
 	}

@@ -19,34 +19,34 @@ final class Moments {
 	 * operator's retry. A fence is normally the time of its claim, but within this margin
 	 * after the retry it cannot be used as that time.
 	 */
-	private static final Duration MAX_FENCE_LEAD_AFTER_RETRY = Duration.ofMillis(101);
+	private static final Duration MAX_TOKEN_SKEW_AFTER_RETRY = Duration.ofMillis(101);
 
 	/**
 	 * How far a claim's fencing token (fence), read as a time, may be later than the
 	 * claim. The token is the claim time in microseconds, plus one for each further claim
 	 * in the same microsecond.
 	 */
-	private static final Duration MAX_FENCE_LEAD = Duration.ofMillis(1);
+	private static final Duration MAX_FENCING_TOKEN_SKEW = Duration.ofMillis(1);
 
 	private Moments() {
 	}
 
-	static List<Moment> complete(List<Moment> stored) {
+	static List<Moment> fillInStartsAndAttempts(List<Moment> stored) {
 		List<Moment> moments = new ArrayList<>();
 		Instant fencesMatchClockFrom = stored.get(0).at();
 		for (Moment moment : stored) {
 			int last = moments.size() - 1;
 			Moment before = (last < 0) ? moment : moments.get(last);
 			if (nextMomentHasStartTimeOf(before, moment)) {
-				moments.set(last, before.with(before.attempt(),
+				moments.set(last, before.withAttemptAndStart(before.attempt(),
 						(before.startedAt() != null) ? before.startedAt() : moment.startedAt()));
-				moments.add(moment.with(null, null));
+				moments.add(moment.withAttemptAndStart(null, null));
 			}
 			else {
-				moments.add(moment.with(moment.attempt(), start(moment, fencesMatchClockFrom)));
+				moments.add(moment.withAttemptAndStart(moment.attempt(), attemptStartTime(moment, fencesMatchClockFrom)));
 			}
-			if (moment.is("retried")) {
-				fencesMatchClockFrom = moment.at().plus(MAX_FENCE_LEAD_AFTER_RETRY);
+			if (moment.hasKind("retried")) {
+				fencesMatchClockFrom = moment.at().plus(MAX_TOKEN_SKEW_AFTER_RETRY);
 			}
 		}
 		fillInAttemptsOfSuspensions(moments);
@@ -58,23 +58,23 @@ final class Moments {
 	// twice: as an event, and as the job's outcome. If an operator has retried the job,
 	// the "retried" row has the start time of that outcome.
 	private static boolean nextMomentHasStartTimeOf(Moment event, Moment next) {
-		if (next.is("retried") || next.is("failed")) {
-			return event.is("attempt-failed");
+		if (next.hasKind("retried") || next.hasKind("failed")) {
+			return event.hasKind("attempt-failed");
 		}
-		return (next.is("superseded") || next.is("cancelled")) && event.at().equals(next.at())
-				&& (event.is("lease-expired") || (event.is("attempt-failed") && event.dueAt() == null));
+		return (next.hasKind("superseded") || next.hasKind("cancelled")) && event.at().equals(next.at())
+				&& (event.hasKind("lease-expired") || (event.hasKind("attempt-failed") && event.dueAt() == null));
 	}
 
 	// Returns when the attempt started, or null if that is unknown. Without a stored
 	// start time, the claim's fencing token (fence) is read as a time, if that time is
 	// plausible. It may not be: the earliest releases used counters as fences, and a wait
 	// that was suspended again has the fence of a later claim.
-	private static @Nullable Instant start(Moment moment, Instant fencesMatchClockFrom) {
+	private static @Nullable Instant attemptStartTime(Moment moment, Instant fencesMatchClockFrom) {
 		Instant fence = moment.fencedAt();
 		if (moment.startedAt() != null || fence == null) {
 			return moment.startedAt();
 		}
-		if (fence.isBefore(fencesMatchClockFrom) || fence.isAfter(moment.at().plus(MAX_FENCE_LEAD))) {
+		if (fence.isBefore(fencesMatchClockFrom) || fence.isAfter(moment.at().plus(MAX_FENCING_TOKEN_SKEW))) {
 			return null;
 		}
 		return (fence.isAfter(moment.at())) ? moment.at() : fence;
@@ -90,8 +90,8 @@ final class Moments {
 			if (moment.attempt() != null) {
 				attempt = moment.attempt();
 			}
-			else if ("suspended".equals(moment.ending())) {
-				moments.set(i, moment.with(attempt, moment.startedAt()));
+			else if ("suspended".equals(moment.handlerCallOutcome())) {
+				moments.set(i, moment.withAttemptAndStart(attempt, moment.startedAt()));
 			}
 		}
 	}

@@ -17,41 +17,41 @@ import org.jspecify.annotations.Nullable;
 final class SpanBuilder {
 
 	/** The waits that an operator's "run now" ends. */
-	private static final Set<String> TIMED_WAITS = Set.of("scheduled", "backoff", "postponed", "sleep");
+	private static final Set<String> TIMED_WAIT_KINDS = Set.of("scheduled", "backoff", "postponed", "sleep");
 
 	private final List<Span> spans = new ArrayList<>();
 
-	private final List<Wait> waits = new ArrayList<>();
+	private final List<Wait> pendingWaits = new ArrayList<>();
 
 	private final List<Moment> moments;
 
-	private final NavigableSet<Instant> steps;
+	private final NavigableSet<Instant> stepTimes;
 
-	private final Moment accepted;
+	private final Moment acceptanceMoment;
 
-	private Instant cursor;
+	private Instant lastSpanEnd;
 
-	private SpanBuilder(List<Moment> moments, NavigableSet<Instant> steps) {
+	private SpanBuilder(List<Moment> moments, NavigableSet<Instant> stepTimes) {
 		this.moments = moments;
-		this.steps = steps;
-		this.accepted = moments.get(0);
-		this.cursor = this.accepted.at();
+		this.stepTimes = stepTimes;
+		this.acceptanceMoment = moments.get(0);
+		this.lastSpanEnd = this.acceptanceMoment.at();
 	}
 
 	/**
 	 * Compute the consecutive spans of a job.
 	 * @param moments the job's state changes, with its acceptance first and its outcome
 	 * or present state last
-	 * @param steps the times at which the job stored steps
+	 * @param stepTimes the times at which the job stored steps
 	 * @param capped whether earlier state changes are missing
 	 */
-	static List<Span> of(List<Moment> moments, NavigableSet<Instant> steps, boolean capped) {
-		SpanBuilder phases = new SpanBuilder(moments, steps);
+	static List<Span> of(List<Moment> moments, NavigableSet<Instant> stepTimes, boolean capped) {
+		SpanBuilder phases = new SpanBuilder(moments, stepTimes);
 		phases.addWaitsOfOriginalRequest();
 		if (capped) {
-			phases.waits.add(0, new Wait(Span.UNKNOWN, null, null, false));
+			phases.pendingWaits.add(0, new Wait(Span.UNKNOWN_KIND, null, null, false));
 		}
-		moments.stream().skip(1).filter((moment) -> !moment.is("prerequisites")).forEach(phases::advanceTo);
+		moments.stream().skip(1).filter((moment) -> !moment.hasKind("prerequisites")).forEach(phases::addSpansUpTo);
 		return phases.spans;
 	}
 
@@ -59,35 +59,35 @@ final class SpanBuilder {
 	 * Add the waits that the original request specified: its delay and its prerequisites.
 	 */
 	private void addWaitsOfOriginalRequest() {
-		this.waits.add(firstDelay());
+		this.pendingWaits.add(initialScheduledWait());
 		Moment next = this.moments.get(1);
-		if (next.is("prerequisites")) {
-			this.waits.add(new Wait("prerequisites", null, next.dueAt(), next.open()));
+		if (next.hasKind("prerequisites")) {
+			this.pendingWaits.add(new Wait("prerequisites", null, next.dueAt(), next.open()));
 		}
 	}
 
-	private Wait firstDelay() {
-		return new Wait("scheduled", null, this.accepted.dueAt(), false);
+	private Wait initialScheduledWait() {
+		return new Wait("scheduled", null, this.acceptanceMoment.dueAt(), false);
 	}
 
-	private void advanceTo(Moment moment) {
+	private void addSpansUpTo(Moment moment) {
 		boolean present = moment.equals(this.moments.get(this.moments.size() - 1)) && moment.open();
 		if (present) {
 			correctWaitsFromCurrentState(moment);
 		}
-		if (moment.is("retried")) {
-			add("dead-letter", null, moment.at());
+		if (moment.hasKind("retried")) {
+			addSpanUntil("dead-letter", null, moment.at());
 		}
-		else if (moment.ending() != null || moment.is(Span.RUNNING)) {
+		else if (moment.handlerCallOutcome() != null || moment.hasKind(Span.RUNNING_KIND)) {
 			addRunEndingAt(moment);
 		}
 		else {
-			if (moment.is("rescheduled")) {
+			if (moment.hasKind("rescheduled")) {
 				// Rescheduling overwrote the job's first due time, so the end of the
 				// first delay is unknown.
-				this.waits.replaceAll((wait) -> (wait.equals(firstDelay())) ? wait.until(null) : wait);
+				this.pendingWaits.replaceAll((wait) -> (wait.equals(initialScheduledWait())) ? wait.until(null) : wait);
 			}
-			add((addWaitsUntil(moment.at(), false)) ? queuedOrUnknownKind(moment.at()) : Span.UNKNOWN, null,
+			addSpanUntil((addWaitsUntil(moment.at(), false)) ? queuedOrUnknownKind(moment.at()) : Span.UNKNOWN_KIND, null,
 					moment.at());
 		}
 		if (present) {
@@ -102,9 +102,9 @@ final class SpanBuilder {
 	 */
 	private void correctWaitsFromCurrentState(Moment now) {
 		Instant due = now.dueAt();
-		this.waits.replaceAll((wait) -> {
-			if (now.is("waiting")) {
-				return (wait.until() != null || TIMED_WAITS.contains(wait.kind())) ? wait
+		this.pendingWaits.replaceAll((wait) -> {
+			if (now.hasKind("waiting")) {
+				return (wait.until() != null || TIMED_WAIT_KINDS.contains(wait.kind())) ? wait
 						: new Wait(wait.kind(), wait.name(), null, true);
 			}
 			boolean lacksEnd = wait.until() == null && !wait.kind().equals("prerequisites");
@@ -117,16 +117,16 @@ final class SpanBuilder {
 		boolean known = addWaitsUntil((start != null) ? start : end.at(), true);
 		if (start != null) {
 			Instant since = end.postponedSince();
-			if (since != null && !since.isBefore(this.cursor) && since.isBefore(start)) {
-				add(Span.UNKNOWN, null, since);
-				add("postponements", null, start);
+			if (since != null && !since.isBefore(this.lastSpanEnd) && since.isBefore(start)) {
+				addSpanUntil(Span.UNKNOWN_KIND, null, since);
+				addSpanUntil("postponements", null, start);
 			}
-			add((known) ? queuedOrUnknownKind(start) : Span.UNKNOWN, null, start);
+			addSpanUntil((known) ? queuedOrUnknownKind(start) : Span.UNKNOWN_KIND, null, start);
 		}
-		Instant until = (end.at().isAfter(this.cursor)) ? end.at() : this.cursor;
-		this.spans.add(new Span((start != null) ? Span.RUNNING : Span.UNKNOWN, null, end.attempt(), this.cursor, until,
-				false, end.ending(), null));
-		this.cursor = until;
+		Instant until = (end.at().isAfter(this.lastSpanEnd)) ? end.at() : this.lastSpanEnd;
+		this.spans.add(new Span((start != null) ? Span.RUNNING_KIND : Span.UNKNOWN_KIND, null, end.attempt(), this.lastSpanEnd, until,
+				false, end.handlerCallOutcome(), null));
+		this.lastSpanEnd = until;
 	}
 
 	/**
@@ -135,7 +135,7 @@ final class SpanBuilder {
 	 * @return whether the ends of all these waits are known
 	 */
 	private boolean addWaitsUntil(Instant limit, boolean ran) {
-		for (Wait wait : this.waits) {
+		for (Wait wait : this.pendingWaits) {
 			Instant until = wait.until();
 			boolean outlasts = wait.open() || (until != null && until.isAfter(limit));
 			// If a job ran before its wait ended, the due time must have been changed
@@ -143,13 +143,13 @@ final class SpanBuilder {
 			// it can be claimed during its wait, so that it can be failed when its
 			// deadline passes.
 			if (outlasts && (!ran || wait.isSuspension())) {
-				add(wait.kind(), wait.name(), limit);
+				addSpanUntil(wait.kind(), wait.name(), limit);
 			}
 			else if (outlasts || until == null) {
 				return false;
 			}
 			else {
-				add(wait.kind(), wait.name(), until);
+				addSpanUntil(wait.kind(), wait.name(), until);
 			}
 		}
 		return true;
@@ -162,10 +162,10 @@ final class SpanBuilder {
 	 * retry or an erasure of the job's data removes the rows of suspensions.
 	 */
 	private String queuedOrUnknownKind(Instant until) {
-		Instant step = this.steps.higher(this.cursor);
-		boolean hidesRuns = this.accepted.is("accepted-and-erased") || (step != null && step.isBefore(until))
+		Instant step = this.stepTimes.higher(this.lastSpanEnd);
+		boolean hidesRuns = this.acceptanceMoment.hasKind("accepted-and-erased") || (step != null && step.isBefore(until))
 				|| this.moments.stream().anyMatch((moment) -> mayHavePostponed(moment, until));
-		return (hidesRuns) ? Span.UNKNOWN : "queued";
+		return (hidesRuns) ? Span.UNKNOWN_KIND : "queued";
 	}
 
 	// Whether the job may have been postponed in the span that ends at the given time.
@@ -175,52 +175,52 @@ final class SpanBuilder {
 	private boolean mayHavePostponed(Moment moment, Instant until) {
 		Instant since = moment.postponedSince();
 		return since != null && !until.isAfter(moment.at())
-				&& (until.isAfter(since) || this.steps.floor(since) != null);
+				&& (until.isAfter(since) || this.stepTimes.floor(since) != null);
 	}
 
 	private void updateWaitsAfter(Moment moment) {
 		switch (moment.kind()) {
 			case "unbegun" -> {
 			}
-			case "run-now" -> this.waits.removeIf((wait) -> TIMED_WAITS.contains(wait.kind()));
+			case "run-now" -> this.pendingWaits.removeIf((wait) -> TIMED_WAIT_KINDS.contains(wait.kind()));
 			case "rescheduled", "replaced" -> {
-				this.waits.removeIf((wait) -> TIMED_WAITS.contains(wait.kind()));
-				this.waits.add(0, new Wait("scheduled", null, moment.dueAt(), false));
+				this.pendingWaits.removeIf((wait) -> TIMED_WAIT_KINDS.contains(wait.kind()));
+				this.pendingWaits.add(0, new Wait("scheduled", null, moment.dueAt(), false));
 			}
 			case "retried" -> {
-				this.waits.clear();
+				this.pendingWaits.clear();
 				addWaitsOfOriginalRequest();
 			}
 			default -> {
-				this.waits.clear();
-				if (moment.is("attempt-failed")) {
-					this.waits.add(new Wait("backoff", null, moment.dueAt(), false));
+				this.pendingWaits.clear();
+				if (moment.hasKind("attempt-failed")) {
+					this.pendingWaits.add(new Wait("backoff", null, moment.dueAt(), false));
 				}
-				else if (moment.is("postponed") || "suspended".equals(moment.ending())) {
-					this.waits.add(new Wait(moment.kind(), moment.name(), moment.dueAt(), moment.open()));
+				else if (moment.hasKind("postponed") || "suspended".equals(moment.handlerCallOutcome())) {
+					this.pendingWaits.add(new Wait(moment.kind(), moment.name(), moment.dueAt(), moment.open()));
 				}
 			}
 		}
 	}
 
-	private void add(String kind, @Nullable String name, Instant until) {
-		if (!until.isAfter(this.cursor)) {
+	private void addSpanUntil(String kind, @Nullable String name, Instant until) {
+		if (!until.isAfter(this.lastSpanEnd)) {
 			return;
 		}
-		Instant from = this.cursor;
+		Instant from = this.lastSpanEnd;
 		Span last = (this.spans.isEmpty()) ? null : this.spans.get(this.spans.size() - 1);
 		if (last != null && last.kind().equals(kind) && last.ending() == null) {
 			from = last.from();
 			this.spans.remove(this.spans.size() - 1);
 		}
 		this.spans.add(new Span(kind, name, null, from, until, false, null, null));
-		this.cursor = until;
+		this.lastSpanEnd = until;
 	}
 
 	private void leaveLastSpanOpen() {
 		int last = this.spans.size() - 1;
 		if (last >= 0 && this.spans.get(last).ending() == null && !this.spans.get(last).kind().equals("dead-letter")) {
-			this.spans.set(last, this.spans.get(last).opened());
+			this.spans.set(last, this.spans.get(last).asStillOpen());
 		}
 	}
 

@@ -222,12 +222,12 @@ class BulkActionsIntegrationTests extends AbstractRecoveryTests {
 				with ended as (delete from workhorse.job_run returning job_id)
 				insert into workhorse.job_outcome (job_id, state, attempt, error, finished_at)
 				select job_id, 'failed', 1, '{}', workhorse.clock() from ended""");
-		BulkSlices.resize(1);
+		BulkSlices.setJobsPerSlice(1);
 		try {
 			assertThat(this.jobs.prepareRecovery(BulkAction.redrive(), DeadLetterFilter.all()).total()).isEqualTo(251);
 		}
 		finally {
-			BulkSlices.resize(BulkSlices.DEFAULT_SIZE);
+			BulkSlices.setJobsPerSlice(BulkSlices.DEFAULT_JOBS_PER_SLICE);
 		}
 		assertThatExceptionOfType(InvalidRequestException.class)
 			.isThrownBy(() -> this.jobs.prepareRecovery(BulkAction.purge(), DeadLetterFilter.all()))

@@ -39,7 +39,7 @@ class BulkEligibilityIntegrationTests extends AbstractStoreTests {
 
 	@AfterEach
 	void restoreTheSlices() {
-		BulkSlices.resize(BulkSlices.DEFAULT_SIZE);
+		BulkSlices.setJobsPerSlice(BulkSlices.DEFAULT_JOBS_PER_SLICE);
 	}
 
 	@Test
@@ -147,14 +147,14 @@ class BulkEligibilityIntegrationTests extends AbstractStoreTests {
 
 	@Test
 	void childThatWasCancelledWithItsParentCountsAsApplied() {
-		BulkSlices.resize(1);
+		BulkSlices.setJobsPerSlice(1);
 		UUID parent = runParent("parent", "unhandled");
 		assertThat(apply(BulkAction.cancel(), parent, child(parent)).applied()).isEqualTo(2);
 	}
 
 	@Test
 	void childThatWasRetriedWithItsParentCountsAsApplied() {
-		BulkSlices.resize(1);
+		BulkSlices.setJobsPerSlice(1);
 		UUID parent = runParent("parent", "call");
 		assertThat(apply(BulkAction.retry(), parent, child(parent)).applied()).isEqualTo(2);
 	}

@@ -40,12 +40,12 @@ class BulkOrderIntegrationTests extends AbstractStoreTests {
 
 	@BeforeEach
 	void takeOneJobAtATime() {
-		BulkSlices.resize(1);
+		BulkSlices.setJobsPerSlice(1);
 	}
 
 	@AfterEach
 	void restoreTheSlices() {
-		BulkSlices.resize(BulkSlices.DEFAULT_SIZE);
+		BulkSlices.setJobsPerSlice(BulkSlices.DEFAULT_JOBS_PER_SLICE);
 	}
 
 	@Test

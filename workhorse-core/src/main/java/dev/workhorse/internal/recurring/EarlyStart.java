@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * job is due, and commit exactly on time. This hides the slowness of code that runs
  * rarely: its statements are often planned again, and the JVM has not compiled it.
  */
-final class HeadStart {
+final class EarlyStart {
 
 	static final Duration LEAD_TIME = Duration.ofMillis(40);
 
@@ -30,33 +30,33 @@ final class HeadStart {
 	 * When the next run of a recurring job is due, in terms of {@link NodeClock};
 	 * {@code null} if none is expected.
 	 */
-	private @Nullable Long dueAt;
+	private @Nullable Long nextDueAtNanos;
 
 	/**
 	 * Note that a run of a recurring job is due after a delay.
 	 * @return how long until the dispatcher should begin to create its job
 	 */
-	synchronized Duration expect(Duration delay) {
+	synchronized Duration registerRunDueIn(Duration delay) {
 		long now = NodeClock.nanos();
-		if (this.dueAt == null || delay.toNanos() < this.dueAt - now) {
-			this.dueAt = now + delay.toNanos();
+		if (this.nextDueAtNanos == null || delay.toNanos() < this.nextDueAtNanos - now) {
+			this.nextDueAtNanos = now + delay.toNanos();
 		}
 		return (delay.compareTo(LEAD_TIME) > 0) ? delay.minus(LEAD_TIME) : delay;
 	}
 
 	/**
-	 * Return the time until the earliest run that was passed to {@link #expect}, and
+	 * Return the time until the earliest run that was passed to {@link #registerRunDueIn}, and
 	 * forget that run. Returns {@code null} if none is expected.
 	 */
-	synchronized @Nullable Duration take() {
-		Long at = this.dueAt;
-		this.dueAt = null;
+	synchronized @Nullable Duration takeTimeUntilDue() {
+		Long at = this.nextDueAtNanos;
+		this.nextDueAtNanos = null;
 		return (at != null) ? Duration.ofNanos(Math.max(0, at - NodeClock.nanos())) : null;
 	}
 
 	/**
 	 * Run work that creates jobs shortly before they are due, and that ends with
-	 * {@link #awaitClock}.
+	 * {@link #awaitDatabaseTime}.
 	 * @return the work's result, or an empty list if another early start is under way or
 	 * the due time did not arrive. The jobs are then created normally, once they are due.
 	 */
@@ -79,7 +79,7 @@ final class HeadStart {
 	 * Wait until the database's clock reaches the given time. If the clock does not get
 	 * there, as when it was set back or stopped, throw to roll back the transaction.
 	 */
-	static void awaitClock(SchemaJdbc jdbc, Instant time) {
+	static void awaitDatabaseTime(SchemaJdbc jdbc, Instant time) {
 		Duration left = Duration.between(jdbc.now(), time);
 		if (left.isNegative()) {
 			return;

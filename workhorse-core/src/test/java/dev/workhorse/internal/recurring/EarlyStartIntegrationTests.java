@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * A head start changes when the work is done, and nothing that others can see.
  */
-class HeadStartIntegrationTests {
+class EarlyStartIntegrationTests {
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.create();
@@ -36,7 +36,7 @@ class HeadStartIntegrationTests {
 		try (Connection blocker = database.database().newConnection(); Statement lock = blocker.createStatement()) {
 			blocker.setAutoCommit(false);
 			lock.execute("lock table workhorse.follow_up in share mode");
-			CompletableFuture<List<DueJob>> early = CompletableFuture.supplyAsync(() -> node.runEarly(EARLY));
+			CompletableFuture<List<DueJob>> early = CompletableFuture.supplyAsync(() -> node.dispatchBeforeDue(EARLY));
 			Polling.await("the job is inserted")
 				.until(() -> database.jdbc()
 					.queryForObject(
@@ -56,7 +56,7 @@ class HeadStartIntegrationTests {
 	@Test
 	void nothingIsCommittedBeforeItsTime() {
 		RecurringDispatcher node = declare("stopped clock");
-		assertThat(node.runEarly(EARLY)).isEmpty();
+		assertThat(node.dispatchBeforeDue(EARLY)).isEmpty();
 		assertThat(this.dispatchers.planned("stopped clock")).isEmpty();
 		database.clock().freezeAt(DUE);
 		node.round();
@@ -70,7 +70,7 @@ class HeadStartIntegrationTests {
 		node.round();
 		Instant next = DUE.plus(Duration.ofHours(1));
 		database.clock().freezeAt(next);
-		assertThat(node.runEarly(EARLY)).isEmpty();
+		assertThat(node.dispatchBeforeDue(EARLY)).isEmpty();
 		node.round();
 		assertThat(this.dispatchers.planned("busy")).containsExactly(DUE, next);
 	}
@@ -83,7 +83,7 @@ class HeadStartIntegrationTests {
 		try {
 			Polling.await("the first round")
 				.until(() -> node.overdue().toSeconds() < -20 && node.overdue().toSeconds() > -60);
-			node.expect(Duration.ZERO);
+			node.wakeForRunDueIn(Duration.ZERO);
 			long secondsToWait = Polling.await("the wait after the early round")
 				.until(() -> -node.overdue().toSeconds(), (seconds) -> seconds > 1 && seconds < 60);
 			assertThat(secondsToWait).as("seconds until the next round").isLessThan(11);

@@ -23,35 +23,35 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * shown as one row, called a fold. Folds do not count against the page size, so that many
  * recurring jobs cannot crowd out the other jobs.
  */
-final class RunFolder {
+final class RecurringRunCollapser {
 
-	private static final SqlStatement FIND_FOLDS = SqlStatement.load(RunFolder.class, "find-folds.sql");
+	private static final SqlStatement FIND_FOLDS = SqlStatement.load(RecurringRunCollapser.class, "find-folds.sql");
 
-	private static final int MAX_FOLDS = 200;
+	private static final int MAX_COLLAPSED_ROWS = 200;
 
 	private final CallerTransaction transaction;
 
 	private final JobSkimmer skimmer;
 
-	RunFolder(CallerTransaction transaction, JobScanner scanner) {
+	RecurringRunCollapser(CallerTransaction transaction, JobScanner scanner) {
 		this.transaction = transaction;
 		this.skimmer = new JobSkimmer(transaction, scanner);
 	}
 
 	SearchStep search(JobSearch search, @Nullable String after, int max) {
-		Rows rows = new Rows(Bounds.page(max));
-		JobScanner.Scan scan = this.skimmer.step(search, after);
+		PageRows rows = new PageRows(Bounds.page(max));
+		JobScanner.ScanResult scan = this.skimmer.scanNextPage(search, after);
 		List<UUID> ids = scan.ids();
 		// Process the matches in two parts, because the first part usually fills the
 		// page, and the rest then needs no query.
-		int few = Math.min(ids.size(), max + MAX_FOLDS);
+		int few = Math.min(ids.size(), max + MAX_COLLAPSED_ROWS);
 		boolean tookAll = addToRows(ids.subList(0, few), rows) && addToRows(ids.subList(few, ids.size()), rows);
-		return new FoundStep(describe(rows, search, scan), (tookAll) ? scan.lastId() : rows.last, scan.scanned());
+		return new SearchStepResult(describe(rows, search, scan), (tookAll) ? scan.lastId() : rows.last, scan.scanned());
 	}
 
 	// A group of runs that is collapsed into one row (a fold) is listed at the position
 	// of the run that was found first, but shows the data of its newest run.
-	private List<SearchHit> describe(Rows rows, JobSearch search, JobScanner.Scan scan) {
+	private List<SearchHit> describe(PageRows rows, JobSearch search, JobScanner.ScanResult scan) {
 		List<UUID> shown = new ArrayList<>(rows.ids);
 		Map<UUID, List<UUID>> runsByNewest = new HashMap<>();
 		for (List<UUID> fold : rows.folds.values()) {
@@ -65,7 +65,7 @@ final class RunFolder {
 		return FoundHit.describe(this.transaction, shown, scan.matches(), runsByNewest);
 	}
 
-	private boolean addToRows(List<UUID> ids, Rows rows) {
+	private boolean addToRows(List<UUID> ids, PageRows rows) {
 		if (ids.isEmpty()) {
 			return true;
 		}
@@ -82,7 +82,7 @@ final class RunFolder {
 		return true;
 	}
 
-	private static final class Rows {
+	private static final class PageRows {
 
 		private final int max;
 
@@ -92,7 +92,7 @@ final class RunFolder {
 
 		private @Nullable UUID last;
 
-		Rows(int max) {
+		PageRows(int max) {
 			this.max = max;
 		}
 
@@ -103,7 +103,7 @@ final class RunFolder {
 		 */
 		boolean add(UUID id, @Nullable String fold) {
 			if (fold == null || !this.folds.containsKey(fold)) {
-				if ((fold != null) ? this.folds.size() == MAX_FOLDS : this.ids.size() - this.folds.size() == this.max) {
+				if ((fold != null) ? this.folds.size() == MAX_COLLAPSED_ROWS : this.ids.size() - this.folds.size() == this.max) {
 					return false;
 				}
 				this.ids.add(id);
