@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the line of application code that a handler is currently executing, to describe a
- * crash {@link Point}.
+ * crash {@link ReachedCrashPoint}.
  */
 final class CallSites {
 
@@ -23,7 +23,7 @@ final class CallSites {
 	private static final String CORE_LOCATION = codeLocation(Queue.class);
 
 	private static final Set<String> WORKHORSE_LOCATIONS = Stream
-		.of(Queue.class, WorkhorseAutoConfiguration.class, Point.class)
+		.of(Queue.class, WorkhorseAutoConfiguration.class, ReachedCrashPoint.class)
 		.map(CallSites::codeLocation)
 		.collect(Collectors.toUnmodifiableSet());
 
@@ -35,11 +35,11 @@ final class CallSites {
 
 	Site current() {
 		List<StackFrame> frames = STACK
-			.walk((all) -> all.takeWhile((frame) -> !WatchedCall.isHandlerCallFrame(frame)).toList());
+			.walk((all) -> all.takeWhile((frame) -> !CrashableHandlerCall.isHandlerCallFrame(frame)).toList());
 		boolean inCore = false;
 		String callee = null;
 		for (StackFrame frame : frames) {
-			if (isOfApplication(frame)) {
+			if (isApplicationFrame(frame)) {
 				return new Site(" at %s:%d".formatted(frame.getFileName(), frame.getLineNumber()),
 						(inCore) ? callee + "()" : null);
 			}
@@ -51,7 +51,7 @@ final class CallSites {
 
 	// Application classes are loaded from a directory, or from the jar of another module
 	// with the same root package as the test.
-	private boolean isOfApplication(StackFrame frame) {
+	private boolean isApplicationFrame(StackFrame frame) {
 		String codeLocation = codeLocation(frame.getDeclaringClass());
 		return frame.getLineNumber() > 0 && !WORKHORSE_LOCATIONS.contains(codeLocation)
 				&& ((codeLocation.startsWith("file:") && codeLocation.endsWith("/"))

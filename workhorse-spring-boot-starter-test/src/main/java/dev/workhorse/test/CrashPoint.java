@@ -17,9 +17,9 @@ public final class CrashPoint {
 	 * @param description where the handler is, such as {@code "before the charge"}
 	 */
 	public static void reach(String description) {
-		WatchedCall call = WatchedCall.current();
+		CrashableHandlerCall call = CrashableHandlerCall.current();
 		if (call != null) {
-			call.reach(Point.Kind.NAMED, description);
+			call.reachCrashPoint(ReachedCrashPoint.Kind.NAMED, description);
 		}
 	}
 

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.internal.crash.CrashHook;
-import dev.workhorse.test.Point.Kind;
+import dev.workhorse.test.ReachedCrashPoint.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,22 +17,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class CrashRun extends CrashHook {
 
-	private final CallSites sites;
+	private final CallSites callSites;
 
-	private final Predicate<List<Point>> crashesAfter;
+	private final Predicate<List<ReachedCrashPoint>> crashCondition;
 
-	private final List<Point> passed = new ArrayList<>();
+	private final List<ReachedCrashPoint> passedPoints = new ArrayList<>();
 
 	private @Nullable CrashedAttempt crashedAttempt;
 
 	/**
 	 * Create one execution of a crash test.
-	 * @param crashesAfter receives the crash points passed so far, and returns whether to
+	 * @param crashCondition receives the crash points passed so far, and returns whether to
 	 * kill the handler at the latest of them
 	 */
-	CrashRun(Class<?> testClass, Predicate<List<Point>> crashesAfter) {
-		this.sites = new CallSites(testClass);
-		this.crashesAfter = crashesAfter;
+	CrashRun(Class<?> testClass, Predicate<List<ReachedCrashPoint>> crashCondition) {
+		this.callSites = new CallSites(testClass);
+		this.crashCondition = crashCondition;
 	}
 
 	static boolean isActive() {
@@ -43,22 +43,22 @@ final class CrashRun extends CrashHook {
 	 * Wrap work so that it belongs to this thread's crash run, if there is one, even when
 	 * it executes on another thread.
 	 */
-	static IntSupplier bind(IntSupplier work) {
+	static IntSupplier propagateTo(IntSupplier work) {
 		CrashHook run = ofThread();
 		return (run != null) ? () -> run.runWithHookInstalled(work) : work;
 	}
 
 	@Override
 	public boolean survives(JobContext job, String handler, Runnable call) {
-		return new WatchedCall(job.type(), handler, this.sites, (point) -> diesAt(point, job)).survives(call);
+		return new CrashableHandlerCall(job.type(), handler, this.callSites, (point) -> recordPointAndDecideCrash(point, job)).survives(call);
 	}
 
-	private boolean diesAt(Point point, JobContext job) {
+	private boolean recordPointAndDecideCrash(ReachedCrashPoint point, JobContext job) {
 		if (this.crashedAttempt != null) {
 			return false;
 		}
-		this.passed.add(point);
-		this.crashedAttempt = (this.crashesAfter.test(this.passed))
+		this.passedPoints.add(point);
+		this.crashedAttempt = (this.crashCondition.test(this.passedPoints))
 				? new CrashedAttempt(job, new Throwable("The node died here")) : null;
 		return this.crashedAttempt != null;
 	}
@@ -70,17 +70,17 @@ final class CrashRun extends CrashHook {
 
 	@Override
 	public void afterHandler() {
-		Objects.requireNonNull(WatchedCall.current()).reach(Kind.FIXED, "after the handler");
+		Objects.requireNonNull(CrashableHandlerCall.current()).reachCrashPoint(Kind.FIXED, "after the handler");
 	}
 
 	@Override
 	public boolean hasCrashed() {
-		WatchedCall call = WatchedCall.current();
-		return call != null && call.isDead();
+		CrashableHandlerCall call = CrashableHandlerCall.current();
+		return call != null && call.hasCrashed();
 	}
 
-	List<Point> passed() {
-		return this.passed;
+	List<ReachedCrashPoint> passedPoints() {
+		return this.passedPoints;
 	}
 
 	/**

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 import dev.workhorse.handler.JobContext;
-import dev.workhorse.test.Point.Kind;
+import dev.workhorse.test.ReachedCrashPoint.Kind;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -41,7 +41,7 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 		// The stream is lazy, and JUnit takes the next element only after it has run the
 		// previous one. So the first run has collected the crash points by the time that
 		// last() decides how many further runs there are.
-		CountingRun counting = new CountingRun(test.maxPoints());
+		PointCollectingRun counting = new PointCollectingRun(test.maxPoints());
 		return Stream.iterate(0, (number) -> number <= counting.last(), (number) -> number + 1)
 			.map((number) -> (number == 0) ? counting : new CrashingRun(number, counting.points));
 	}
@@ -67,7 +67,7 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 	/**
 	 * The first run of a crash test, which has no crash and collects the crash points.
 	 */
-	private static final class CountingRun implements TestTemplateInvocationContext, InvocationInterceptor {
+	private static final class PointCollectingRun implements TestTemplateInvocationContext, InvocationInterceptor {
 
 		private final int maxPoints;
 
@@ -75,9 +75,9 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 		 * The collected crash points. The list is empty if this run has failed, and
 		 * {@code null} if this run was skipped.
 		 */
-		private volatile @Nullable List<Point> points;
+		private volatile @Nullable List<ReachedCrashPoint> points;
 
-		CountingRun(int maxPoints) {
+		PointCollectingRun(int maxPoints) {
 			this.maxPoints = maxPoints;
 		}
 
@@ -86,7 +86,7 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 		// first run. The points are then unknown, so return the maximum, to make sure
 		// that the repeated run is among those generated.
 		int last() {
-			List<Point> counted = this.points;
+			List<ReachedCrashPoint> counted = this.points;
 			return (counted != null) ? counted.size() : this.maxPoints;
 		}
 
@@ -109,7 +109,7 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 			if (failure != null) {
 				throw failure;
 			}
-			int count = run.passed().size();
+			int count = run.passedPoints().size();
 			if (count == 0) {
 				throw new AssertionError("This crash test ran no job, so there is nothing to crash. Run jobs with "
 						+ "JobTester in the test method, on its thread, and without workers = true");
@@ -119,7 +119,7 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 						+ "%d. Give its jobs less data, or set @CrashTest(maxPoints = %d)")
 					.formatted(count, this.maxPoints, count));
 			}
-			this.points = List.copyOf(run.passed());
+			this.points = List.copyOf(run.passedPoints());
 		}
 
 	}
@@ -132,7 +132,7 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 	 * {@code null} if that run was skipped
 	 */
 	private record CrashingRun(int number,
-			@Nullable List<Point> counted) implements TestTemplateInvocationContext, InvocationInterceptor {
+			@Nullable List<ReachedCrashPoint> counted) implements TestTemplateInvocationContext, InvocationInterceptor {
 
 		@Override
 		public String getDisplayName(int index) {
@@ -154,13 +154,13 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 				throw failure;
 			}
 			if (crashedAttempt != null && failure != null) {
-				AssertionError explained = new AssertionError(explain(run.passed(), crashedAttempt.job(), failure),
+				AssertionError explained = new AssertionError(explain(run.passedPoints(), crashedAttempt.job(), failure),
 						failure);
 				explained.addSuppressed(crashedAttempt.stack());
 				throw explained;
 			}
-			if (crashedAttempt == null && !neededFewerStatements(run.passed())) {
-				throw new AssertionError(explainMiss(run.passed()), failure);
+			if (crashedAttempt == null && !neededFewerStatements(run.passedPoints())) {
+				throw new AssertionError(explainMiss(run.passedPoints()), failure);
 			}
 			if (failure != null) {
 				throw failure;
@@ -171,11 +171,11 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 		// is recognized by its code location and how often that was passed, rather than
 		// by its position in the list, because jobs may run in another order than in the
 		// first run, which collected the points.
-		private boolean isReached(List<Point> passed) {
+		private boolean isReached(List<ReachedCrashPoint> passed) {
 			if (this.counted == null) {
 				return passed.size() == this.number;
 			}
-			Point point = this.counted.get(this.number - 1);
+			ReachedCrashPoint point = this.counted.get(this.number - 1);
 			return visits(passed, point) == visits(this.counted.subList(0, this.number), point);
 		}
 
@@ -184,21 +184,21 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 		 * executed fewer SQL statements than in the first run, which collected the
 		 * points.
 		 */
-		private boolean neededFewerStatements(List<Point> passed) {
+		private boolean neededFewerStatements(List<ReachedCrashPoint> passed) {
 			if (this.counted == null) {
 				return false;
 			}
-			Point point = this.counted.get(this.number - 1);
+			ReachedCrashPoint point = this.counted.get(this.number - 1);
 			return point.kind() == Kind.INTERNAL && passed.stream()
 				.anyMatch((other) -> other.jobType().equals(point.jobType()) && other.line().equals(point.line()));
 		}
 
-		private static long visits(List<Point> points, Point point) {
-			return points.stream().map(Point::identity).filter(point.identity()::equals).count();
+		private static long visits(List<ReachedCrashPoint> points, ReachedCrashPoint point) {
+			return points.stream().map(ReachedCrashPoint::identityAcrossRuns).filter(point.identityAcrossRuns()::equals).count();
 		}
 
-		private String explain(List<Point> passed, JobContext crashedAttempt, Throwable failure) {
-			Point point = passed.get(passed.size() - 1);
+		private String explain(List<ReachedCrashPoint> passed, JobContext crashedAttempt, Throwable failure) {
+			ReachedCrashPoint point = passed.get(passed.size() - 1);
 			long visits = visits(passed, point);
 			String lastAttempt = (crashedAttempt.attempt() < crashedAttempt.maxAttempts()) ? ""
 					: " A crash uses up an attempt, and this was the job's last; raise maxAttempts to let it run again.";
@@ -207,7 +207,7 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 						lastAttempt, this.number, (failure instanceof AssertionError) ? failure.getMessage() : failure);
 		}
 
-		private String explainMiss(List<Point> passed) {
+		private String explainMiss(List<ReachedCrashPoint> passed) {
 			if (this.counted == null) {
 				return "There is no crash point %d, because this test has only %d. Remove 'at' to run them all"
 					.formatted(this.number, passed.size());

@@ -14,17 +14,17 @@ final class EmitForwarder {
 
 	private static final Logger logger = LoggerFactory.getLogger(JobTester.class);
 
-	private static final String FIND_BODY = """
+	private static final String FIND_EMIT_FUNCTION_BODY = """
 			select (select prosrc from pg_proc where oid = to_regprocedure('"%2$s".emit(text, jsonb, boolean)'))
 			""";
 
-	private static final String BODY_START = "begin return ";
+	private static final String STUB_BODY_PREFIX = "begin return ";
 
 	/**
 	 * Creates the stub of the SQL function {@code emit} under an advisory lock, because
 	 * other test processes may share the database.
 	 */
-	private static final String CREATE = """
+	private static final String CREATE_STUB = """
 			do $$ begin
 			  perform pg_advisory_xact_lock(hashtextextended('workhorse test emit', 0));
 			  if to_regnamespace('"%2$s"') is null then
@@ -36,7 +36,7 @@ final class EmitForwarder {
 			end $$
 			""";
 
-	private static final String DROP = """
+	private static final String DROP_STUB = """
 			do $$ begin
 			  if (select prosrc from pg_proc where oid = to_regprocedure('"%2$s".emit(text, jsonb, boolean)')) = '%3$s' then
 			    drop function "%2$s".emit(text, jsonb, boolean);
@@ -51,38 +51,38 @@ final class EmitForwarder {
 
 	private final JdbcTemplate jdbc;
 
-	private final String schema;
+	private final String testSchema;
 
 	private final String emitSchema;
 
-	private final String body;
+	private final String stubBody;
 
-	private volatile boolean warned;
+	private volatile boolean warnedOfRealStore;
 
-	EmitForwarder(JdbcTemplate jdbc, String schema, String emitSchema) {
+	EmitForwarder(JdbcTemplate jdbc, String testSchema, String emitSchema) {
 		this.jdbc = jdbc;
-		this.schema = schema;
+		this.testSchema = testSchema;
 		this.emitSchema = emitSchema;
-		this.body = BODY_START + schema + ".emit(event, payload, require_subscriber); end";
+		this.stubBody = STUB_BODY_PREFIX + testSchema + ".emit(event, payload, require_subscriber); end";
 	}
 
 	/**
 	 * Create or replace the stub of the SQL function {@code emit}, so that events that
 	 * are emitted through it go to this test context's schema from now on.
 	 */
-	void forward() {
-		String found = this.jdbc.queryForObject(sql(FIND_BODY), String.class);
-		if (found != null && !found.startsWith(BODY_START + OwnSchema.PREFIX)) {
+	void installStub() {
+		String found = this.jdbc.queryForObject(sql(FIND_EMIT_FUNCTION_BODY), String.class);
+		if (found != null && !found.startsWith(STUB_BODY_PREFIX + OwnSchema.PREFIX)) {
 			warnOfRealStore();
 		}
-		else if (!this.body.equals(found)) {
-			this.jdbc.execute(sql(CREATE));
+		else if (!this.stubBody.equals(found)) {
+			this.jdbc.execute(sql(CREATE_STUB));
 		}
 	}
 
 	private void warnOfRealStore() {
-		if (!this.warned) {
-			this.warned = true;
+		if (!this.warnedOfRealStore) {
+			this.warnedOfRealStore = true;
 			logger.warn(
 					"The test database has a real job store, so events from SQL go there and not to JobTester. "
 							+ "Use a database without it, or run 'drop function {}.emit' after your migrations",
@@ -94,12 +94,12 @@ final class EmitForwarder {
 	 * Drop the stub of the SQL function {@code emit}, unless another test context or a
 	 * real job store has replaced it.
 	 */
-	void stop() {
-		this.jdbc.execute(sql(DROP));
+	void dropStub() {
+		this.jdbc.execute(sql(DROP_STUB));
 	}
 
 	private String sql(String template) {
-		return template.formatted(this.schema, this.emitSchema, this.body);
+		return template.formatted(this.testSchema, this.emitSchema, this.stubBody);
 	}
 
 }

@@ -71,8 +71,8 @@ public final class JobTesterAutoConfiguration {
 			Environment environment) {
 		WorkerDifferenceReporter differences = new WorkerDifferenceReporter(
 				environment.getProperty(OwnSchema.STRICT_PROPERTY, Boolean.class, false));
-		ManualRuns runs = new ManualRuns(workhorse, stores, new TestTransaction(connections, managers, differences),
-				new QueueChecks(workhorse, stores, environment), differences);
+		ManualJobRunner runs = new ManualJobRunner(workhorse, stores, new TestTransaction(connections, managers, differences),
+				new QueueSettingsCheck(workhorse, stores, environment), differences);
 		PayloadCodec codec = codecs.getIfAvailable(Jackson2PayloadCodec::new);
 		return new JobTester(workhorse, stores, runs,
 				(tester) -> new JobsAssert(tester, workhorse.jobs(), codec, owners), false);

@@ -21,13 +21,13 @@ public final class JobsAssert extends AbstractAssert<JobsAssert, JobTester> {
 
 	private final PayloadCodec codec;
 
-	private final KeyOwners owners;
+	private final KeyOwners keyOwners;
 
-	JobsAssert(JobTester tester, Jobs jobs, PayloadCodec codec, KeyOwners owners) {
+	JobsAssert(JobTester tester, Jobs jobs, PayloadCodec codec, KeyOwners keyOwners) {
 		super(tester, JobsAssert.class);
 		this.jobs = jobs;
 		this.codec = codec;
-		this.owners = owners;
+		this.keyOwners = keyOwners;
 	}
 
 	/**
@@ -45,7 +45,7 @@ public final class JobsAssert extends AbstractAssert<JobsAssert, JobTester> {
 	 * @return assertions about the jobs of that type
 	 */
 	public EnqueuedJobsAssert hasEnqueued(String type) {
-		return find("a job '%s'".formatted(type), (job) -> job.type().equals(type));
+		return assertAnyMatches("a job '%s'".formatted(type), (job) -> job.type().equals(type));
 	}
 
 	/**
@@ -63,11 +63,11 @@ public final class JobsAssert extends AbstractAssert<JobsAssert, JobTester> {
 	 * @return assertions about the failed jobs of that type
 	 */
 	public EnqueuedJobsAssert hasFailed(String type) {
-		return find("a failed job '%s'".formatted(type),
+		return assertAnyMatches("a failed job '%s'".formatted(type),
 				(job) -> job.type().equals(type) && job.state() == JobState.FAILED);
 	}
 
-	private EnqueuedJobsAssert find(String expected, Predicate<JobDetails> condition) {
+	private EnqueuedJobsAssert assertAnyMatches(String expected, Predicate<JobDetails> condition) {
 		List<JobDetails> all = StoredJobs.read(this.jobs);
 		List<JobDetails> found = all.stream().filter(condition).toList();
 		if (found.isEmpty()) {
@@ -91,7 +91,7 @@ public final class JobsAssert extends AbstractAssert<JobsAssert, JobTester> {
 	 * @return this assertion
 	 */
 	public JobsAssert hasNotEnqueued(String type) {
-		return hasNone("no job '%s'".formatted(type), (job) -> job.type().equals(type));
+		return assertNoneMatches("no job '%s'".formatted(type), (job) -> job.type().equals(type));
 	}
 
 	/**
@@ -99,10 +99,10 @@ public final class JobsAssert extends AbstractAssert<JobsAssert, JobTester> {
 	 * @return this assertion
 	 */
 	public JobsAssert hasEnqueuedNothing() {
-		return hasNone("no job", (job) -> true);
+		return assertNoneMatches("no job", (job) -> true);
 	}
 
-	private JobsAssert hasNone(String expected, Predicate<JobDetails> condition) {
+	private JobsAssert assertNoneMatches(String expected, Predicate<JobDetails> condition) {
 		List<JobDetails> found = StoredJobs.read(this.jobs).stream().filter(condition).toList();
 		if (!found.isEmpty()) {
 			throw failure("%nExpected %s, but enqueued:%n%s", expected, StoredJobs.describe(found));
@@ -112,7 +112,7 @@ public final class JobsAssert extends AbstractAssert<JobsAssert, JobTester> {
 
 	boolean holdsKey(UUID jobId, String key) {
 		return this.jobs.holdsKey(jobId, key)
-				|| this.owners.of(key).stream().anyMatch((owner) -> this.jobs.holdsKey(jobId, key, owner));
+				|| this.keyOwners.of(key).stream().anyMatch((owner) -> this.jobs.holdsKey(jobId, key, owner));
 	}
 
 	PayloadCodec codec() {

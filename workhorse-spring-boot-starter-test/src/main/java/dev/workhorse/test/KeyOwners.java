@@ -16,7 +16,7 @@ import org.springframework.core.Ordered;
  */
 final class KeyOwners implements WorkhorseCustomizer, Ordered {
 
-	private final Map<String, Set<String>> owners = new ConcurrentHashMap<>();
+	private final Map<String, Set<String>> ownersByKey = new ConcurrentHashMap<>();
 
 	@Override
 	public int getOrder() {
@@ -30,14 +30,14 @@ final class KeyOwners implements WorkhorseCustomizer, Ordered {
 	public void customize(WorkhorseBuilder builder) {
 		builder.keyOrigins((key) -> {
 			if (key.owner() != null) {
-				this.owners.computeIfAbsent(key.value(), (value) -> ConcurrentHashMap.newKeySet()).add(key.owner());
+				this.ownersByKey.computeIfAbsent(key.value(), (value) -> ConcurrentHashMap.newKeySet()).add(key.owner());
 			}
 			return null;
 		});
 	}
 
 	Set<String> of(String key) {
-		return this.owners.getOrDefault(key, Set.of());
+		return this.ownersByKey.getOrDefault(key, Set.of());
 	}
 
 }

@@ -50,7 +50,7 @@ final class ManualAwait implements BeanPostProcessor {
 		String method = call.getMethod().getName();
 		@Nullable Object[] arguments = call.getArguments();
 		if (method.startsWith("await") && arguments[0] instanceof UUID jobId && arguments[1] instanceof Class<?> type
-				&& arguments[2] instanceof Duration timeout && !isRefused(timeout)) {
+				&& arguments[2] instanceof Duration timeout && !wouldProductionRefuseAwait(timeout)) {
 			return (method.equals("await")) ? await(jobId, type, timeout)
 					: CompletableFuture.supplyAsync(() -> await(jobId, type, timeout), Runnable::run);
 		}
@@ -61,7 +61,7 @@ final class ManualAwait implements BeanPostProcessor {
 	 * Whether {@code await} would refuse this call in production, because of its timeout
 	 * or an open transaction. The test's own transaction does not count.
 	 */
-	private boolean isRefused(Duration timeout) {
+	private boolean wouldProductionRefuseAwait(Duration timeout) {
 		boolean testTransaction = org.springframework.test.context.transaction.TestTransaction.isActive();
 		return timeout.compareTo(MIN_TIMEOUT) < 0 || timeout.compareTo(MAX_TIMEOUT) > 0
 				|| (this.workhorse.getObject().joinsTransaction() && !testTransaction);
@@ -72,7 +72,7 @@ final class ManualAwait implements BeanPostProcessor {
 		jobs.ignoringFailures().runDue();
 		AtomicReference<@Nullable Object> result = new AtomicReference<>();
 		try {
-			jobs.asWorker(() -> result.set(this.workhorse.getObject().workflows().await(jobId, type, MIN_TIMEOUT)));
+			jobs.runAsWorker(() -> result.set(this.workhorse.getObject().workflows().await(jobId, type, MIN_TIMEOUT)));
 			return result.get();
 		}
 		catch (AwaitTimeoutException ex) {

@@ -76,49 +76,49 @@ final class SavepointConnection implements InvocationHandler {
 			case "getTransactionIsolation" -> Connection.TRANSACTION_READ_COMMITTED;
 			case "equals" -> proxy == arguments[0];
 			case "hashCode" -> System.identityHashCode(proxy);
-			case "setSavepoint" -> transaction().track((Savepoint) execute(target, method, arguments));
+			case "setSavepoint" -> transaction().track((Savepoint) invokeInTransaction(target, method, arguments));
 			case "unwrap" -> unwrap(target, method, arguments);
 			case "createStatement", "prepareStatement", "prepareCall" ->
-				statement(proxy, method.getReturnType(), call(target, method, arguments));
-			default -> call(target, method, arguments);
+				proxyStatement(proxy, method.getReturnType(), invokeTarget(target, method, arguments));
+			default -> invokeTarget(target, method, arguments);
 		};
 	}
 
 	private Object unwrap(Connection target, Method unwrap, Object[] type) throws Throwable {
 		if (this.autoCommit) {
-			return call(target, unwrap, type);
+			return invokeTarget(target, unwrap, type);
 		}
 		if (!BaseConnection.class.equals(type[0]) || !transaction().isIdle()) {
 			// Treat unwrap like a SQL statement, which first sets the savepoint of this
 			// connection's transaction, because the caller may write through the driver's
 			// own API, such as COPY.
-			return execute(target, unwrap, type);
+			return invokeInTransaction(target, unwrap, type);
 		}
 		// Report the state of the job's transaction, which is only a savepoint. The
 		// driver would report the state of the enclosing test transaction, which is
 		// always open.
 		return proxy(BaseConnection.class,
 				(proxy, method, arguments) -> (method.getName().equals("getTransactionState") && transaction().isIdle())
-						? TransactionState.IDLE : call(execute(target, unwrap, type), method, arguments));
+						? TransactionState.IDLE : invokeTarget(invokeInTransaction(target, unwrap, type), method, arguments));
 	}
 
-	private Object statement(Object connection, Class<?> type, Object target) {
+	private Object proxyStatement(Object connection, Class<?> type, Object target) {
 		return proxy(type, (proxy, method, arguments) -> switch (method.getName()) {
 			case "getConnection" -> connection;
 			case "equals" -> proxy == arguments[0];
-			default -> (method.getName().startsWith("execute")) ? execute(target, method, arguments)
-					: call(target, method, arguments);
+			default -> (method.getName().startsWith("execute")) ? invokeInTransaction(target, method, arguments)
+					: invokeTarget(target, method, arguments);
 		});
 	}
 
-	private Object execute(Object target, Method method, Object[] arguments) throws Throwable {
+	private Object invokeInTransaction(Object target, Method method, Object[] arguments) throws Throwable {
 		transaction().enter();
 		if (!this.autoCommit) {
-			return call(target, method, arguments);
+			return invokeTarget(target, method, arguments);
 		}
 		Transaction single = detachTransaction();
 		try {
-			Object result = call(target, method, arguments);
+			Object result = invokeTarget(target, method, arguments);
 			single.commit();
 			return result;
 		}
@@ -128,7 +128,7 @@ final class SavepointConnection implements InvocationHandler {
 		}
 	}
 
-	private static Object call(Object target, Method method, Object[] arguments) throws Throwable {
+	private static Object invokeTarget(Object target, Method method, Object[] arguments) throws Throwable {
 		try {
 			return method.invoke(target, arguments);
 		}

@@ -28,34 +28,34 @@ final class Savepoints {
 	 * Counts the transactions and open savepoints of this session that have written.
 	 * PostgreSQL holds one {@code transactionid} lock for each of them.
 	 */
-	private static final String COUNT_WRITERS = "select count(*) from pg_locks where pid = pg_backend_pid() and locktype = 'transactionid'";
+	private static final String COUNT_WRITING_TRANSACTIONS = "select count(*) from pg_locks where pid = pg_backend_pid() and locktype = 'transactionid'";
 
 	private final Connection connection;
 
-	private final Consumer<String> differences;
+	private final Consumer<String> workerDifferenceListener;
 
 	/**
 	 * The jobs' transactions that are currently open as savepoints inside the test's
 	 * transaction, the innermost first.
 	 */
-	private final Deque<Transaction> open = new ArrayDeque<>();
+	private final Deque<Transaction> openTransactions = new ArrayDeque<>();
 
-	private final int baselineWriterCount;
+	private final int initialWritingTransactionCount;
 
-	private final boolean checksConstraints;
+	private final boolean checksDeferredConstraints;
 
-	private int nestedCommits;
+	private int nestedWritingCommitCount;
 
-	Savepoints(Connection connection, Consumer<String> differences) throws SQLException {
+	Savepoints(Connection connection, Consumer<String> workerDifferenceListener) throws SQLException {
 		this.connection = connection;
-		this.differences = differences;
+		this.workerDifferenceListener = workerDifferenceListener;
 		// This class detects a job's writes by counting the session's transaction id
 		// locks. Assign an id to the test's own transaction before the first count, so
 		// that its lock is not later mistaken for a job's write.
 		execute("select pg_current_xact_id()");
-		this.baselineWriterCount = count(COUNT_WRITERS);
-		this.checksConstraints = count("select count(*) from pg_trigger where tgdeferrable") > 0
-				&& testMeetsConstraints();
+		this.initialWritingTransactionCount = count(COUNT_WRITING_TRANSACTIONS);
+		this.checksDeferredConstraints = count("select count(*) from pg_trigger where tgdeferrable") > 0
+				&& testDataSatisfiesConstraints();
 	}
 
 	Connection connection() {
@@ -66,13 +66,13 @@ final class Savepoints {
 		return new Transaction(readOnly);
 	}
 
-	private boolean testMeetsConstraints() {
+	private boolean testDataSatisfiesConstraints() {
 		try {
 			checkConstraints();
 			return true;
 		}
 		catch (SQLException ex) {
-			this.differences.accept(
+			this.workerDifferenceListener.accept(
 					"Deferred constraints are not checked for jobs, because the test data already violates one; correct it: "
 							+ ex.getMessage());
 			return false;
@@ -137,21 +137,21 @@ final class Savepoints {
 			if (this.aborted != null) {
 				throw this.aborted;
 			}
-			Transaction innermost = Savepoints.this.open.peek();
+			Transaction innermost = Savepoints.this.openTransactions.peek();
 			if (innermost != null && innermost != this) {
 				innermost.releaseUnlessWritten();
 			}
 			if (this.start == null) {
-				this.writersBefore = (Savepoints.this.open.isEmpty()) ? Savepoints.this.baselineWriterCount
-						: count(COUNT_WRITERS);
+				this.writersBefore = (Savepoints.this.openTransactions.isEmpty()) ? Savepoints.this.initialWritingTransactionCount
+						: count(COUNT_WRITING_TRANSACTIONS);
 				this.start = track(connection().setSavepoint());
-				Savepoints.this.open.push(this);
+				Savepoints.this.openTransactions.push(this);
 				if (this.readOnly) {
 					execute("set transaction read only");
 				}
 			}
-			else if (Savepoints.this.open.peek() != this) {
-				Savepoints.this.differences.accept(
+			else if (Savepoints.this.openTransactions.peek() != this) {
+				Savepoints.this.workerDifferenceListener.accept(
 						"A job alternates between two transactions, which one connection cannot imitate; remove @Transactional from this test");
 			}
 		}
@@ -186,11 +186,11 @@ final class Savepoints {
 		}
 
 		private boolean hasWritten() throws SQLException {
-			return count(COUNT_WRITERS) > this.writersBefore;
+			return count(COUNT_WRITING_TRANSACTIONS) > this.writersBefore;
 		}
 
 		Savepoint track(Savepoint savepoint) {
-			this.savepoints.put(savepoint, Savepoints.this.nestedCommits);
+			this.savepoints.put(savepoint, Savepoints.this.nestedWritingCommitCount);
 			return savepoint;
 		}
 
@@ -200,13 +200,13 @@ final class Savepoints {
 			}
 			try {
 				enter();
-				boolean nested = Savepoints.this.open.size() > 1;
+				boolean nested = Savepoints.this.openTransactions.size() > 1;
 				if (nested && hasWritten()) {
-					Savepoints.this.nestedCommits++;
+					Savepoints.this.nestedWritingCommitCount++;
 				}
 				// Check deferred constraints only at the outermost commit. A nested check
 				// would also see the unfinished work of the outer transaction.
-				if (!nested && Savepoints.this.checksConstraints && !this.readOnly && hasWritten()) {
+				if (!nested && Savepoints.this.checksDeferredConstraints && !this.readOnly && hasWritten()) {
 					checkConstraints();
 				}
 				release();
@@ -230,8 +230,8 @@ final class Savepoints {
 
 		void rollback(Savepoint savepoint) throws SQLException {
 			connection().rollback(savepoint);
-			if (Savepoints.this.nestedCommits > this.savepoints.getOrDefault(savepoint, Integer.MAX_VALUE)) {
-				Savepoints.this.differences.accept(
+			if (Savepoints.this.nestedWritingCommitCount > this.savepoints.getOrDefault(savepoint, Integer.MAX_VALUE)) {
+				Savepoints.this.workerDifferenceListener.accept(
 						"A job rolled back a transaction, and lost what an inner one (REQUIRES_NEW) had committed. A worker would keep that; remove @Transactional from this test");
 			}
 		}
@@ -246,7 +246,7 @@ final class Savepoints {
 			// Releasing a savepoint also releases all later ones, so mark the imitated
 			// transactions that are nested in this one as released too.
 			while (this.start != null) {
-				Transaction released = Savepoints.this.open.pop();
+				Transaction released = Savepoints.this.openTransactions.pop();
 				released.start = null;
 				released.savepoints.clear();
 			}

@@ -34,9 +34,9 @@ final class SharedConnections implements BeanPostProcessor {
 	 * The test connections that are shared with jobs on this thread, keyed by the
 	 * original {@code DataSource} bean.
 	 */
-	private static final ThreadLocal<Map<Object, Savepoints>> SHARED = ThreadLocal.withInitial(Map::of);
+	private static final ThreadLocal<Map<Object, Savepoints>> SAVEPOINTS_BY_DATA_SOURCE = ThreadLocal.withInitial(Map::of);
 
-	private final Map<DataSource, Object> targets = new ConcurrentHashMap<>();
+	private final Map<DataSource, Object> dataSourcesByProxy = new ConcurrentHashMap<>();
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
@@ -48,18 +48,18 @@ final class SharedConnections implements BeanPostProcessor {
 		// DataSource by its concrete class.
 		factory.setProxyTargetClass(!Modifier.isFinal(bean.getClass().getModifiers()));
 		factory.addAdvice((MethodInterceptor) (invocation) -> {
-			Savepoints shared = SHARED.get().get(bean);
-			Object result = (shared != null) ? callShared(invocation, shared) : invocation.proceed();
+			Savepoints shared = SAVEPOINTS_BY_DATA_SOURCE.get().get(bean);
+			Object result = (shared != null) ? invokeWithSharedConnection(invocation, shared) : invocation.proceed();
 			return (result instanceof Connection connection
-					&& invocation.getMethod().getReturnType() == Connection.class) ? WatchedConnection.of(connection)
+					&& invocation.getMethod().getReturnType() == Connection.class) ? CrashableConnection.of(connection)
 							: result;
 		});
 		DataSource proxy = (DataSource) factory.getProxy(bean.getClass().getClassLoader());
-		this.targets.put(proxy, bean);
+		this.dataSourcesByProxy.put(proxy, bean);
 		return proxy;
 	}
 
-	private static @Nullable Object callShared(MethodInvocation invocation, Savepoints shared) throws Throwable {
+	private static @Nullable Object invokeWithSharedConnection(MethodInvocation invocation, Savepoints shared) throws Throwable {
 		String method = invocation.getMethod().getName();
 		// Pose as a SingleConnectionDataSource. Otherwise, Workhorse would record an
 		// effect (a step that acts on an external system) on a second database
@@ -76,21 +76,21 @@ final class SharedConnections implements BeanPostProcessor {
 	 * the shared connections could not imitate
 	 * @return the work, to be run on any thread
 	 */
-	IntSupplier share(IntSupplier work, Consumer<String> differences) {
+	IntSupplier withSharedConnections(IntSupplier work, Consumer<String> differences) {
 		Map<Object, Savepoints> shared = new HashMap<>();
-		this.targets.forEach((proxy, target) -> {
+		this.dataSourcesByProxy.forEach((proxy, target) -> {
 			if (TransactionSynchronizationManager.getResource(proxy) instanceof ConnectionHolder holder
 					&& isPostgres(holder.getConnection())) {
 				shared.put(target, savepoints(holder.getConnection(), differences));
 			}
 		});
 		return () -> {
-			SHARED.set(shared);
+			SAVEPOINTS_BY_DATA_SOURCE.set(shared);
 			try {
 				return work.getAsInt();
 			}
 			finally {
-				SHARED.remove();
+				SAVEPOINTS_BY_DATA_SOURCE.remove();
 			}
 		};
 	}
@@ -114,7 +114,7 @@ final class SharedConnections implements BeanPostProcessor {
 	}
 
 	static boolean isSharing() {
-		return !SHARED.get().isEmpty();
+		return !SAVEPOINTS_BY_DATA_SOURCE.get().isEmpty();
 	}
 
 }

@@ -40,39 +40,39 @@ import org.springframework.util.function.SingletonSupplier;
  */
 final class TestJobStores implements ApplicationListener<ContextRefreshedEvent>, DisposableBean {
 
-	private final DataSource application;
+	private final DataSource applicationDataSource;
 
 	private final String schema;
 
 	private final @Nullable String emitSchema;
 
-	private final boolean workers;
+	private final boolean hasWorkers;
 
-	private final ObjectProvider<JobStores> declared;
+	private final ObjectProvider<JobStores> declaredStores;
 
-	private final @Nullable TestJobStore single;
+	private final @Nullable TestJobStore singleStore;
 
 	private final Map<String, TestJobStore> byName = new ConcurrentHashMap<>();
 
-	private final Map<String, JobStore> replacements = new ConcurrentHashMap<>();
+	private final Map<String, JobStore> redirectedStoresByName = new ConcurrentHashMap<>();
 
-	private final AtomicInteger schemas = new AtomicInteger();
+	private final AtomicInteger schemaCounter = new AtomicInteger();
 
-	TestJobStores(DataSource application, String schema, @Nullable String emitSchema, boolean workers,
+	TestJobStores(DataSource applicationDataSource, String schema, @Nullable String emitSchema, boolean hasWorkers,
 			ListableBeanFactory beans) {
-		this.application = application;
+		this.applicationDataSource = applicationDataSource;
 		this.schema = schema;
 		this.emitSchema = emitSchema;
-		this.workers = workers;
-		this.declared = beans.getBeanProvider(JobStores.class);
+		this.hasWorkers = hasWorkers;
+		this.declaredStores = beans.getBeanProvider(JobStores.class);
 		boolean several = BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, JobStores.class, true,
 				false).length > 0;
-		this.single = (several) ? null : new TestJobStore(application, schema, emitSchema, workers);
+		this.singleStore = (several) ? null : new TestJobStore(applicationDataSource, schema, emitSchema, hasWorkers);
 	}
 
 	void applyTo(WorkhorseBuilder builder) {
-		if (this.single == null) {
-			builder.stores(new InTestSchemas());
+		if (this.singleStore == null) {
+			builder.stores(new RedirectedJobStores());
 		}
 	}
 
@@ -80,20 +80,20 @@ final class TestJobStores implements ApplicationListener<ContextRefreshedEvent>,
 	// ApplicationRunner may call it to publish events before the first test begins.
 	@Override
 	public void onApplicationEvent(ContextRefreshedEvent event) {
-		if (this.single != null) {
-			this.single.forwardEmit();
+		if (this.singleStore != null) {
+			this.singleStore.forwardEmit();
 		}
 	}
 
 	boolean hasWorkers() {
-		return this.workers;
+		return this.hasWorkers;
 	}
 
 	TestJobStore current() {
-		if (this.single != null) {
-			return this.single;
+		if (this.singleStore != null) {
+			return this.singleStore;
 		}
-		String name = this.declared.getObject().current();
+		String name = this.declaredStores.getObject().current();
 		TestJobStore store = (name != null) ? this.byName.get(name) : null;
 		if (store == null) {
 			throw new JobStoreException(
@@ -107,50 +107,50 @@ final class TestJobStores implements ApplicationListener<ContextRefreshedEvent>,
 	Instant now() {
 		// Read the clock inside the test's transaction, if there is one, because that
 		// transaction may have advanced it.
-		return (TransactionSynchronizationManager.hasResource(this.application))
-				? current().now(new JdbcTemplate(this.application)) : current().now();
+		return (TransactionSynchronizationManager.hasResource(this.applicationDataSource))
+				? current().now(new JdbcTemplate(this.applicationDataSource)) : current().now();
 	}
 
 	/**
 	 * Wrap work so that it runs in the current job store, even when it executes on
 	 * another thread.
 	 */
-	IntSupplier inCurrent(Workhorse workhorse, IntSupplier work) {
-		String name = (this.single != null) ? null : this.declared.getObject().current();
+	IntSupplier bindToCurrentStore(Workhorse workhorse, IntSupplier work) {
+		String name = (this.singleStore != null) ? null : this.declaredStores.getObject().current();
 		return (name != null) ? () -> workhorse.inStore(name, work::getAsInt) : work;
 	}
 
-	<T> List<T> inCurrentOrEach(Workhorse workhorse, Supplier<T> work) {
-		return (this.single != null || this.declared.getObject().current() != null) ? List.of(work.get())
-				: inEach(workhorse, work);
+	<T> List<T> inCurrentOrEachStore(Workhorse workhorse, Supplier<T> work) {
+		return (this.singleStore != null || this.declaredStores.getObject().current() != null) ? List.of(work.get())
+				: inEachStore(workhorse, work);
 	}
 
-	private static <T> List<T> inEach(Workhorse workhorse, Supplier<T> work) {
+	private static <T> List<T> inEachStore(Workhorse workhorse, Supplier<T> work) {
 		return workhorse.stores().stream().map((store) -> workhorse.inStore(store.name(), work)).toList();
 	}
 
 	void reset(Workhorse workhorse) {
-		if (this.single != null) {
-			this.single.reset(workhorse.recurringJobs());
+		if (this.singleStore != null) {
+			this.singleStore.reset(workhorse.recurringJobs());
 			return;
 		}
 		workhorse.refreshStores();
-		inEach(workhorse, () -> {
+		inEachStore(workhorse, () -> {
 			current().reset(workhorse.recurringJobs());
 			return true;
 		});
 	}
 
 	private JobStore redirectToTestSchema(JobStore store) {
-		String own = this.schema + "_" + this.schemas.incrementAndGet();
-		DataSource pool = Objects.requireNonNullElse(store.dataSource(), this.application);
-		DataSource database = (this.workers || pool.equals(this.application)) ? pool : new TenantDatabase(pool);
+		String own = this.schema + "_" + this.schemaCounter.incrementAndGet();
+		DataSource pool = Objects.requireNonNullElse(store.dataSource(), this.applicationDataSource);
+		DataSource database = (this.hasWorkers || pool.equals(this.applicationDataSource)) ? pool : new TenantDatabase(pool);
 		String emitSchema = (this.emitSchema != null) ? Objects.requireNonNullElse(store.schema(), this.emitSchema)
 				: null;
 		// Create the schema on another thread, outside the test's transaction, whose
 		// rollback would drop it.
 		FreshThread.run(() -> {
-			this.byName.put(store.name(), new TestJobStore(database, own, emitSchema, this.workers));
+			this.byName.put(store.name(), new TestJobStore(database, own, emitSchema, this.hasWorkers));
 			return 1;
 		});
 		return store.inDatabase(database).inSchema(own);
@@ -158,7 +158,7 @@ final class TestJobStores implements ApplicationListener<ContextRefreshedEvent>,
 
 	@Override
 	public void destroy() throws InterruptedException {
-		for (TestJobStore store : (this.single != null) ? List.of(this.single) : this.byName.values()) {
+		for (TestJobStore store : (this.singleStore != null) ? List.of(this.singleStore) : this.byName.values()) {
 			store.destroy();
 		}
 	}
@@ -166,17 +166,17 @@ final class TestJobStores implements ApplicationListener<ContextRefreshedEvent>,
 	/**
 	 * The application's job stores, each redirected to a test schema.
 	 */
-	private final class InTestSchemas implements JobStores {
+	private final class RedirectedJobStores implements JobStores {
 
 		private final SingletonSupplier<JobStores> original = SingletonSupplier
-			.of(() -> TestJobStores.this.declared.getObject());
+			.of(() -> TestJobStores.this.declaredStores.getObject());
 
 		@Override
 		public Collection<JobStore> all() {
 			return this.original.obtain()
 				.all()
 				.stream()
-				.map((store) -> TestJobStores.this.replacements.computeIfAbsent(store.name(),
+				.map((store) -> TestJobStores.this.redirectedStoresByName.computeIfAbsent(store.name(),
 						(name) -> redirectToTestSchema(store)))
 				.toList();
 		}
@@ -205,7 +205,7 @@ final class TestJobStores implements ApplicationListener<ContextRefreshedEvent>,
 
 		@Override
 		public Connection getConnection() throws SQLException {
-			return WatchedConnection.of(current().getConnection());
+			return CrashableConnection.of(current().getConnection());
 		}
 
 		@Override
@@ -214,7 +214,7 @@ final class TestJobStores implements ApplicationListener<ContextRefreshedEvent>,
 		}
 
 		private DataSource current() {
-			return (SharedConnections.isSharing()) ? TestJobStores.this.application : obtainTargetDataSource();
+			return (SharedConnections.isSharing()) ? TestJobStores.this.applicationDataSource : obtainTargetDataSource();
 		}
 
 		@Override

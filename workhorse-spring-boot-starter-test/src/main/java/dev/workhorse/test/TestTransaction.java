@@ -27,15 +27,15 @@ final class TestTransaction {
 
 	private final SharedConnections connections;
 
-	private final ObjectProvider<PlatformTransactionManager> managers;
+	private final ObjectProvider<PlatformTransactionManager> transactionManagers;
 
-	private final WorkerDifferenceReporter differences;
+	private final WorkerDifferenceReporter differenceReporter;
 
-	TestTransaction(SharedConnections connections, ObjectProvider<PlatformTransactionManager> managers,
-			WorkerDifferenceReporter differences) {
-		this.differences = differences;
+	TestTransaction(SharedConnections connections, ObjectProvider<PlatformTransactionManager> transactionManagers,
+			WorkerDifferenceReporter differenceReporter) {
+		this.differenceReporter = differenceReporter;
 		this.connections = connections;
-		this.managers = managers;
+		this.transactionManagers = transactionManagers;
 	}
 
 	static boolean isActive() {
@@ -44,9 +44,9 @@ final class TestTransaction {
 
 	int run(IntSupplier work) {
 		if (!isActive()) {
-			return (this.differences.strict()) ? FreshThread.run(work) : work.getAsInt();
+			return (this.differenceReporter.failsOnDifference()) ? FreshThread.run(work) : work.getAsInt();
 		}
-		PlatformTransactionManager manager = this.managers.getIfUnique();
+		PlatformTransactionManager manager = this.transactionManagers.getIfUnique();
 		if (manager == null) {
 			throw new IllegalStateException(
 					"Jobs cannot run in the transaction of this test, because there are several "
@@ -57,16 +57,16 @@ final class TestTransaction {
 		// real worker. Report them only after the jobs have run, so that no handler can
 		// catch the AssertionError that a report may throw.
 		Set<String> noted = new LinkedHashSet<>();
-		IntSupplier sharing = this.connections.share(work, noted::add);
+		IntSupplier sharing = this.connections.withSharedConnections(work, noted::add);
 		try {
-			return (this.differences.strict()) ? FreshThread.run(sharing)
+			return (this.differenceReporter.failsOnDifference()) ? FreshThread.run(sharing)
 					: runWithTransactionSuspended(manager, sharing);
 		}
 		finally {
 			if (JPA_PRESENT) {
 				PersistenceContexts.clear();
 			}
-			noted.forEach(this.differences::report);
+			noted.forEach(this.differenceReporter::report);
 		}
 	}
 

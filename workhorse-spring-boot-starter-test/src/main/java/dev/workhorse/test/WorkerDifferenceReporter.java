@@ -17,12 +17,12 @@ record WorkerDifferenceReporter(boolean configuredAsStrict) {
 	 * Whether a difference from a real worker fails the current test, instead of being
 	 * logged.
 	 */
-	boolean strict() {
+	boolean failsOnDifference() {
 		return this.configuredAsStrict || CrashRun.isActive();
 	}
 
 	void report(String difference) {
-		if (strict()) {
+		if (failsOnDifference()) {
 			throw new AssertionError(difference);
 		}
 		logger.warn("{}. With @AutoConfigureWorkhorse(strict = true), this fails the test", difference);

@@ -18,7 +18,7 @@ import dev.workhorse.handler.JobContext;
 import dev.workhorse.observation.WorkhorseInterceptor;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
-import dev.workhorse.test.Point.Kind;
+import dev.workhorse.test.ReachedCrashPoint.Kind;
 
 import org.springframework.aop.support.AopUtils;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -47,7 +47,7 @@ public final class KilledWorker implements WorkhorseInterceptor {
 		DataSource watched = new DelegatingDataSource(pool) {
 			@Override
 			public Connection getConnection() throws SQLException {
-				return WatchedConnection.of(super.getConnection());
+				return CrashableConnection.of(super.getConnection());
 			}
 		};
 		AtomicReference<Workhorse> node = new AtomicReference<>();
@@ -85,7 +85,7 @@ public final class KilledWorker implements WorkhorseInterceptor {
 		int trial = this.jdbc.queryForObject("select cast(payload as text) from workhorse.job where id = ?",
 				Integer.class, job.jobId());
 		AtomicInteger passed = new AtomicInteger();
-		WatchedCall call = new WatchedCall(job.type(), "handler", new CallSites(getClass()), (point) -> {
+		CrashableHandlerCall call = new CrashableHandlerCall(job.type(), "handler", new CallSites(getClass()), (point) -> {
 			if (passed.incrementAndGet() == trial % POINTS_PER_HANDLER) {
 				System.out.printf("halted %d: %s%n", trial, point.event());
 				halt();
@@ -95,7 +95,7 @@ public final class KilledWorker implements WorkhorseInterceptor {
 		call.survives(() -> {
 			try {
 				proceed.call();
-				call.reach(Kind.FIXED, "after the handler");
+				call.reachCrashPoint(Kind.FIXED, "after the handler");
 			}
 			catch (Exception ex) {
 				throw new IllegalStateException(ex);

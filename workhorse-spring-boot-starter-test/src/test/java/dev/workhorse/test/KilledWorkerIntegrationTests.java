@@ -65,12 +65,12 @@ class KilledWorkerIntegrationTests {
 		List<String> types = this.handlers.all().stream().map(HandlerDefinition::type).toList();
 		for (String type : types) {
 			int first = types.indexOf(type) * KilledWorker.POINTS_PER_HANDLER;
-			List<Point> points = crashTest(type, first).stream()
+			List<ReachedCrashPoint> points = crashTest(type, first).stream()
 				.filter((point) -> point.jobType().equals(type))
 				.toList();
 			assertThat(done(first)).as("%s without a crash", type).isOne();
 			for (int trial = first + 1; trial <= first + points.size(); trial++) {
-				List<Point> passed = crashTest(type, trial);
+				List<ReachedCrashPoint> passed = crashTest(type, trial);
 				tested.put(trial, new Ending(type, passed.get(passed.size() - 1).event(), done(trial)));
 			}
 		}
@@ -80,11 +80,11 @@ class KilledWorkerIntegrationTests {
 		assertThat(killAndRecover(tested)).containsExactlyEntriesOf(tested);
 	}
 
-	private List<Point> crashTest(String type, int trial) {
+	private List<ReachedCrashPoint> crashTest(String type, int trial) {
 		CrashRun run = new CrashRun(getClass(), (passed) -> passed.size() == trial % KilledWorker.POINTS_PER_HANDLER);
 		this.queue.enqueue(type, trial);
 		run.runWithHookInstalled(this.jobs::runDue);
-		return run.passed();
+		return run.passedPoints();
 	}
 
 	private Map<Integer, Ending> killAndRecover(Map<Integer, Ending> trials) {

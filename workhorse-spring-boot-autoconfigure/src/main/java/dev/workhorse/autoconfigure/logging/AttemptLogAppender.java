@@ -27,11 +27,11 @@ import org.springframework.util.StringUtils;
 final class AttemptLogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
 		implements WorkhorseInterceptor, DisposableBean {
 
-	private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSSX").withZone(ZoneOffset.UTC);
+	private static final DateTimeFormatter TIME_FORMAT = DateTimeFormatter.ofPattern("HH:mm:ss.SSSX").withZone(ZoneOffset.UTC);
 
 	private final Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
 
-	private final Map<String, JobContext> attempts = new ConcurrentHashMap<>();
+	private final Map<String, JobContext> contextsByJobAndAttempt = new ConcurrentHashMap<>();
 
 	private final Level threshold;
 
@@ -62,12 +62,12 @@ final class AttemptLogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
 			this.root.addAppender(this);
 		}
 		String key = job.jobId() + "/" + job.attempt();
-		this.attempts.put(key, job);
+		this.contextsByJobAndAttempt.put(key, job);
 		try {
 			return proceed.call();
 		}
 		finally {
-			this.attempts.remove(key, job);
+			this.contextsByJobAndAttempt.remove(key, job);
 		}
 	}
 
@@ -87,15 +87,15 @@ final class AttemptLogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
 		Map<String, String> mdc = event.getMDCPropertyMap();
 		String jobId = mdc.get("workhorse.job");
 		if (jobId != null && event.getLevel().isGreaterOrEqual(this.threshold)) {
-			JobContext job = this.attempts.get(jobId + "/" + mdc.get("workhorse.attempt"));
+			JobContext job = this.contextsByJobAndAttempt.get(jobId + "/" + mdc.get("workhorse.attempt"));
 			if (job != null) {
-				job.log(line(event));
+				job.log(formatLine(event));
 			}
 		}
 	}
 
-	private static String line(ILoggingEvent event) {
-		String line = TIME.format(event.getInstant()) + " " + event.getLevel() + " "
+	private static String formatLine(ILoggingEvent event) {
+		String line = TIME_FORMAT.format(event.getInstant()) + " " + event.getLevel() + " "
 				+ StringUtils.unqualify(event.getLoggerName()) + ": " + event.getFormattedMessage();
 		IThrowableProxy error = event.getThrowableProxy();
 		return (error != null) ? line + " (" + error.getClassName() + ": " + error.getMessage() + ")" : line;

@@ -34,35 +34,35 @@ import io.micrometer.core.instrument.Tags;
 final class JobGauges {
 
 	/** The maximum number of tag combinations (time series) of one gauge. */
-	private static final int MAX_ROWS = 1_000;
+	private static final int MAX_SERIES_PER_GAUGE = 1_000;
 
 	private static final Duration MIN_TIME_WITHOUT_SUCCESS = Duration.ofHours(1);
 
-	private final TagNames queues = new TagNames();
+	private final TagNames queueTagNames = new TagNames();
 
 	private final Gauge issues;
 
-	private final Gauge jobs;
+	private final Gauge liveJobs;
 
 	private final Gauge oldestReadyAge;
 
-	private final Gauge unhandled;
+	private final Gauge unhandledJobs;
 
-	private final Gauge keys;
+	private final Gauge heldKeys;
 
 	private final Gauge deadLetters;
 
-	private final Gauge retrying;
+	private final Gauge retryingJobs;
 
-	private final Gauge paused;
+	private final Gauge pausedQueues;
 
 	private final Gauge pausedUntil;
 
-	private final Gauge nodes;
+	private final Gauge liveNodes;
 
 	private final Gauge vacuumBlockedFor;
 
-	private final Gauge recurringUnsuccessfulAge;
+	private final Gauge recurringSecondsWithoutSuccess;
 
 	private final Gauge countsCapped;
 
@@ -70,31 +70,31 @@ final class JobGauges {
 
 	private final Duration maxAge;
 
-	private volatile long updatedAt;
+	private volatile long updatedAtNanos;
 
 	JobGauges(MeterRegistry registry, Duration maxAge) {
 		this.maxAge = maxAge;
 		this.issues = new Gauge(MultiGauge.builder("workhorse.issues").description("Issues that need attention"),
 				registry);
-		this.jobs = new Gauge(
+		this.liveJobs = new Gauge(
 				MultiGauge.builder("workhorse.jobs").description("Live jobs, counted up to 100,000").baseUnit("jobs"),
 				registry);
 		this.oldestReadyAge = new Gauge(MultiGauge.builder("workhorse.oldest.ready")
 			.description("How long the oldest due work has waited to start")
 			.baseUnit("seconds"), registry);
-		this.unhandled = new Gauge(MultiGauge.builder("workhorse.unhandled")
+		this.unhandledJobs = new Gauge(MultiGauge.builder("workhorse.unhandled")
 			.description("Due jobs that no live node handles")
 			.baseUnit("jobs"), registry);
-		this.keys = new Gauge(
+		this.heldKeys = new Gauge(
 				MultiGauge.builder("workhorse.keys").description("Held keys, estimated above 100,000").baseUnit("keys"),
 				registry);
 		this.deadLetters = new Gauge(MultiGauge.builder("workhorse.dead.letters.left")
 			.description("Dead letters that were not dismissed, run again or replaced by a newer job")
 			.baseUnit("jobs"), registry);
-		this.retrying = new Gauge(MultiGauge.builder("workhorse.retrying")
+		this.retryingJobs = new Gauge(MultiGauge.builder("workhorse.retrying")
 			.description("Jobs whose last attempt failed and that have attempts left, up to 10,000 in total")
 			.baseUnit("jobs"), registry);
-		this.paused = new Gauge(
+		this.pausedQueues = new Gauge(
 				MultiGauge.builder("workhorse.paused").description("1 while the queue is paused by this source"),
 				registry);
 		this.pausedUntil = new Gauge(MultiGauge.builder("workhorse.paused.until")
@@ -102,13 +102,13 @@ final class JobGauges {
 			.baseUnit("seconds"), registry);
 		this.countsCapped = new Gauge(MultiGauge.builder("workhorse.capped")
 			.description("1 if counting stopped early, so that the named gauge may be too low"), registry);
-		this.nodes = new Gauge(
+		this.liveNodes = new Gauge(
 				MultiGauge.builder("workhorse.nodes").description("Live nodes that run jobs").baseUnit("nodes"),
 				registry);
 		this.vacuumBlockedFor = new Gauge(MultiGauge.builder("workhorse.vacuum.held")
 			.description("How long vacuum has been held back, or 0 if that is less than five minutes")
 			.baseUnit("seconds"), registry);
-		this.recurringUnsuccessfulAge = new Gauge(MultiGauge.builder("workhorse.recurring.unsuccessful")
+		this.recurringSecondsWithoutSuccess = new Gauge(MultiGauge.builder("workhorse.recurring.unsuccessful")
 			.description("How long a recurring job has had no success, or 0 if that is less than an hour")
 			.baseUnit("seconds"), registry);
 		this.freeSlots = new Gauge(MultiGauge.builder("workhorse.slots.free")
@@ -120,8 +120,8 @@ final class JobGauges {
 	 * @param stores the counts of each job store
 	 * @param freeSlots how many more jobs this node could run at once, by queue
 	 */
-	void update(List<Count> stores, Map<String, Integer> freeSlots) {
-		this.queues.addAll(freeSlots.keySet());
+	void update(List<StoreSnapshot> stores, Map<String, Integer> freeSlots) {
+		this.queueTagNames.addAll(freeSlots.keySet());
 		Map<Tags, Double> counts = new HashMap<>();
 		Map<Tags, Double> ages = new HashMap<>();
 		Map<Tags, Double> modes = new HashMap<>();
@@ -129,7 +129,7 @@ final class JobGauges {
 		Map<Tags, Double> retrying = new HashMap<>();
 		Map<Tags, Double> nodes = new HashMap<>();
 		Map<Tags, Double> flags = new HashMap<>();
-		for (Count store : stores) {
+		for (StoreSnapshot store : stores) {
 			JobStatistics statistics = store.statistics();
 			statistics.jobs()
 				.forEach((count) -> counts.merge(queueTags(store, count.queue()).and("state", count.state().label()),
@@ -150,23 +150,23 @@ final class JobGauges {
 		}
 		Map<Tags, Double> slots = new HashMap<>();
 		freeSlots.forEach((queue, free) -> slots.put(Tags.of("queue", queue), (double) free));
-		this.updatedAt = System.nanoTime();
-		this.jobs.update(counts);
+		this.updatedAtNanos = System.nanoTime();
+		this.liveJobs.update(counts);
 		this.oldestReadyAge.update(ages);
-		this.keys.update(modes);
+		this.heldKeys.update(modes);
 		this.deadLetters.update(deadLetters);
-		this.retrying.update(retrying);
-		this.nodes.update(nodes);
+		this.retryingJobs.update(retrying);
+		this.liveNodes.update(nodes);
 		this.freeSlots.update(slots);
 		this.countsCapped.update(flags);
 		updateIssues(stores);
 	}
 
-	private void updateIssues(List<Count> stores) {
+	private void updateIssues(List<StoreSnapshot> stores) {
 		Map<Tags, Double> kinds = new HashMap<>();
 		Map<Tags, Double> types = new HashMap<>();
 		Map<Tags, Double> vacuumBlockedFor = new HashMap<>();
-		for (Count store : stores) {
+		for (StoreSnapshot store : stores) {
 			for (Issue issue : store.issues()) {
 				kinds.merge(
 						store.tags().and("kind", issue.kind()).and("severity", (issue.isError()) ? "error" : "warning"),
@@ -181,7 +181,7 @@ final class JobGauges {
 						(double) Duration.between(blocker.since(), store.now()).toSeconds(), Math::max));
 		}
 		this.issues.update(kinds);
-		this.unhandled.update(types);
+		this.unhandledJobs.update(types);
 		this.vacuumBlockedFor.update(vacuumBlockedFor);
 		updatePauses(stores);
 		updateRecurringJobs(stores);
@@ -190,9 +190,9 @@ final class JobGauges {
 	// Updates the gauge of how long recurring jobs have gone without success. It is
 	// tagged by job type rather than by the recurring job's name, because one recurring
 	// job for each customer would create too many time series.
-	private void updateRecurringJobs(List<Count> stores) {
+	private void updateRecurringJobs(List<StoreSnapshot> stores) {
 		Map<Tags, Double> ages = new HashMap<>();
-		for (Count store : stores) {
+		for (StoreSnapshot store : stores) {
 			for (RecurringJob job : store.details(RecurringJob.class)) {
 				Instant since = job.unsuccessfulSince();
 				if (since != null && since.isBefore(store.now().minus(MIN_TIME_WITHOUT_SUCCESS))) {
@@ -201,13 +201,13 @@ final class JobGauges {
 				}
 			}
 		}
-		this.recurringUnsuccessfulAge.update(ages);
+		this.recurringSecondsWithoutSuccess.update(ages);
 	}
 
-	private void updatePauses(List<Count> stores) {
+	private void updatePauses(List<StoreSnapshot> stores) {
 		Map<Tags, Double> paused = new HashMap<>();
 		Map<Tags, Double> until = new HashMap<>();
-		for (Count store : stores) {
+		for (StoreSnapshot store : stores) {
 			for (QueuePause pause : store.details(QueuePause.class)) {
 				Tags queue = queueTags(store, pause.queue());
 				paused.put(queue.and("source", pause.source()), 1.0);
@@ -215,7 +215,7 @@ final class JobGauges {
 				until.merge(queue, (next != null) ? next.toEpochMilli() / 1000.0 : 0, Math::max);
 			}
 		}
-		this.paused.update(paused);
+		this.pausedQueues.update(paused);
 		this.pausedUntil.update(until);
 	}
 
@@ -233,12 +233,12 @@ final class JobGauges {
 		return flags;
 	}
 
-	private Tags queueTags(Count store, String name) {
-		return store.tags().and("queue", this.queues.tag(name));
+	private Tags queueTags(StoreSnapshot store, String name) {
+		return store.tags().and("queue", this.queueTagNames.tag(name));
 	}
 
 	private boolean isStale() {
-		return System.nanoTime() - this.updatedAt > this.maxAge.toNanos();
+		return System.nanoTime() - this.updatedAtNanos > this.maxAge.toNanos();
 	}
 
 	/**
@@ -271,7 +271,7 @@ final class JobGauges {
 		// Beyond the limit, new tag combinations share a row whose tags are all "other",
 		// so that sums stay correct.
 		private Tags row(Tags tags) {
-			Tags row = (this.seen.size() < MAX_ROWS || this.seen.contains(tags)) ? tags
+			Tags row = (this.seen.size() < MAX_SERIES_PER_GAUGE || this.seen.contains(tags)) ? tags
 					: Tags.of(tags.stream().map((tag) -> Tag.of(tag.getKey(), TagNames.OTHER)).toList());
 			this.seen.add(row);
 			return row;
@@ -294,11 +294,11 @@ final class JobGauges {
 	 * @param tags the tags for its gauges; the figures of stores with the same tags are
 	 * added up
 	 */
-	record Count(JobStatistics statistics, Map<String, Long> retrying, boolean deadLettersCapped, List<Issue> issues,
+	record StoreSnapshot(JobStatistics statistics, Map<String, Long> retrying, boolean deadLettersCapped, List<Issue> issues,
 			Instant now, Tags tags) {
 
-		Count with(List<Issue> issues, Duration age, Tags tags) {
-			return new Count(this.statistics, this.retrying, this.deadLettersCapped, issues, this.now.plus(age), tags);
+		StoreSnapshot with(List<Issue> issues, Duration age, Tags tags) {
+			return new StoreSnapshot(this.statistics, this.retrying, this.deadLettersCapped, issues, this.now.plus(age), tags);
 		}
 
 		<T> List<T> details(Class<T> type) {

@@ -16,7 +16,7 @@ import io.micrometer.observation.ObservationHandler;
  */
 final class LongTaskTimerHandler implements ObservationHandler<Observation.Context> {
 
-	private static final Set<String> NAMES = Set.of("workhorse.request", "workhorse.attempt");
+	private static final Set<String> TIMED_OBSERVATION_NAMES = Set.of("workhorse.request", "workhorse.attempt");
 
 	private final MeterRegistry registry;
 
@@ -27,7 +27,7 @@ final class LongTaskTimerHandler implements ObservationHandler<Observation.Conte
 	@Override
 	public boolean supportsContext(Observation.Context context) {
 		String name = context.getName();
-		return name != null && NAMES.contains(name);
+		return name != null && TIMED_OBSERVATION_NAMES.contains(name);
 	}
 
 	@Override

@@ -32,11 +32,11 @@ final class WorkhorseMetrics implements WorkhorseListener {
 
 	private final MeterRegistry registry;
 
-	private final TagNames types = new TagNames();
+	private final TagNames typeTagNames = new TagNames();
 
-	private final TagNames queues = new TagNames();
+	private final TagNames queueTagNames = new TagNames();
 
-	private final TagNames events = new TagNames();
+	private final TagNames eventTagNames = new TagNames();
 
 	private final Map<Tags, AtomicInteger> timedOutHandlerCounts = new ConcurrentHashMap<>();
 
@@ -46,8 +46,8 @@ final class WorkhorseMetrics implements WorkhorseListener {
 
 	@Override
 	public void onStart(Set<String> queues, Set<String> types) {
-		this.types.addAll(types);
-		this.queues.addAll(queues);
+		this.typeTagNames.addAll(types);
+		this.queueTagNames.addAll(queues);
 		// Register the counters at 0 now. Otherwise, Prometheus would not see their first
 		// increment as an increase.
 		queues.forEach((queue) -> types.forEach((type) -> {
@@ -59,28 +59,28 @@ final class WorkhorseMetrics implements WorkhorseListener {
 
 	@Override
 	public void onEnqueue(EnqueueDecided decided) {
-		count("workhorse.enqueue", "Decisions on enqueue requests", decided);
+		incrementCounter("workhorse.enqueue", "Decisions on enqueue requests", decided);
 	}
 
 	@Override
 	public void onInvoke(EnqueueDecided decided) {
-		count("workhorse.invoke", "Decisions on invokes", decided);
+		incrementCounter("workhorse.invoke", "Decisions on invokes", decided);
 	}
 
-	private void count(String name, String description, EnqueueDecided decided) {
-		count(name, description, 1, "mode", decided.mode().label(), "outcome", decided.outcome().label(), "queue",
-				this.queues.tag(decided.queue()), "type", this.types.tag(decided.type()));
+	private void incrementCounter(String name, String description, EnqueueDecided decided) {
+		incrementCounter(name, description, 1, "mode", decided.mode().label(), "outcome", decided.outcome().label(), "queue",
+				this.queueTagNames.tag(decided.queue()), "type", this.typeTagNames.tag(decided.type()));
 	}
 
 	@Override
 	public void onEmit(EmitDecided decided) {
-		count("workhorse.emit", "Decisions on events", 1, "outcome", decided.outcome().label(), "event",
-				this.events.tag(decided.event()));
+		incrementCounter("workhorse.emit", "Decisions on events", 1, "outcome", decided.outcome().label(), "event",
+				this.eventTagNames.tag(decided.event()));
 	}
 
 	@Override
 	public void onSignal(UUID jobId, String name, RequestOutcome outcome) {
-		count("workhorse.signals", "Decisions on signals", 1, "outcome", outcome.label());
+		incrementCounter("workhorse.signals", "Decisions on signals", 1, "outcome", outcome.label());
 	}
 
 	@Override
@@ -97,11 +97,11 @@ final class WorkhorseMetrics implements WorkhorseListener {
 
 	@Override
 	public void onOccurrence(OccurrenceDecided decided) {
-		String type = this.types.tag(decided.type());
-		count("workhorse.occurrences", "Runs of recurring jobs that were due", 1, "outcome", decided.outcome().label(),
-				"queue", this.queues.tag(decided.queue()), "type", type);
+		String type = this.typeTagNames.tag(decided.type());
+		incrementCounter("workhorse.occurrences", "Runs of recurring jobs that were due", 1, "outcome", decided.outcome().label(),
+				"queue", this.queueTagNames.tag(decided.queue()), "type", type);
 		timer("workhorse.occurrences.late", "How long recurring jobs had been due when their job was created", "queue",
-				this.queues.tag(decided.queue()), "type", type)
+				this.queueTagNames.tag(decided.queue()), "type", type)
 			.record(decided.late());
 	}
 
@@ -137,7 +137,7 @@ final class WorkhorseMetrics implements WorkhorseListener {
 
 	@Override
 	public void onPostponement(AttemptEnded ended) {
-		count("workhorse.postponements", "Jobs postponed without using an attempt", 1, "queue", ended.queue(), "type",
+		incrementCounter("workhorse.postponements", "Jobs postponed without using an attempt", 1, "queue", ended.queue(), "type",
 				ended.type());
 	}
 
@@ -161,11 +161,11 @@ final class WorkhorseMetrics implements WorkhorseListener {
 
 	@Override
 	public void onMaintenance(long keys, long jobs) {
-		count("workhorse.maintenance.keys", "Expired keys that were freed", keys);
-		count("workhorse.maintenance.jobs", "Finished jobs that were removed", jobs);
+		incrementCounter("workhorse.maintenance.keys", "Expired keys that were freed", keys);
+		incrementCounter("workhorse.maintenance.jobs", "Finished jobs that were removed", jobs);
 	}
 
-	private void count(String name, String description, long amount, String... tags) {
+	private void incrementCounter(String name, String description, long amount, String... tags) {
 		counter(name, description, tags).increment((double) amount);
 	}
 
@@ -187,8 +187,8 @@ final class WorkhorseMetrics implements WorkhorseListener {
 
 	@Override
 	public void onDependentDecided(UUID jobId, String queue, String type, DependentOutcome outcome) {
-		String queueTag = this.queues.tag(queue);
-		String typeTag = this.types.tag(type);
+		String queueTag = this.queueTagNames.tag(queue);
+		String typeTag = this.typeTagNames.tag(type);
 		counter("workhorse.dependents", "Dependent jobs and callbacks whose wait ended", "outcome", outcome.label(),
 				"queue", queueTag, "type", typeTag)
 			.increment();

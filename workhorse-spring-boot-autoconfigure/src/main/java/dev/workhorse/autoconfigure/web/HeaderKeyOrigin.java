@@ -22,9 +22,9 @@ final class HeaderKeyOrigin implements KeyOrigin {
 
 	private static final String ATTRIBUTE = HeaderKeyOrigin.class.getName();
 
-	private static final Duration KEY_WAIT = Duration.ofSeconds(5);
+	private static final Duration BUSY_KEY_TIMEOUT = Duration.ofSeconds(5);
 
-	private static final IssuedKeys issued = new IssuedKeys();
+	private static final IssuedKeys issuedKeys = new IssuedKeys();
 
 	/**
 	 * An equal copy of the key that the controller receives. Referring to the
@@ -33,11 +33,11 @@ final class HeaderKeyOrigin implements KeyOrigin {
 	 */
 	private final EnqueueKey key;
 
-	private final @Nullable String resource;
+	private final @Nullable String resourceIdentifier;
 
-	private HeaderKeyOrigin(EnqueueKey key, @Nullable String resource) {
+	private HeaderKeyOrigin(EnqueueKey key, @Nullable String resourceIdentifier) {
 		this.key = key;
-		this.resource = resource;
+		this.resourceIdentifier = resourceIdentifier;
 	}
 
 	/**
@@ -45,9 +45,9 @@ final class HeaderKeyOrigin implements KeyOrigin {
 	 * @return the key to give to the controller
 	 */
 	static EnqueueKey register(EnqueueKey key, HttpServletRequest request) {
-		HeaderKeyOrigin origin = new HeaderKeyOrigin(key, pathValues(request));
+		HeaderKeyOrigin origin = new HeaderKeyOrigin(key, resourceIdentifierOf(request));
 		request.setAttribute(ATTRIBUTE, origin);
-		return issued.issue(key, origin);
+		return issuedKeys.createTrackedCopy(key, origin);
 	}
 
 	/**
@@ -55,7 +55,7 @@ final class HeaderKeyOrigin implements KeyOrigin {
 	 * key's scope or owner.
 	 */
 	static @Nullable KeyOrigin find(EnqueueKey key) {
-		KeyOrigin origin = issued.find(key);
+		KeyOrigin origin = issuedKeys.find(key);
 		return (origin != null) ? origin : findInCurrentRequest(key);
 	}
 
@@ -72,7 +72,7 @@ final class HeaderKeyOrigin implements KeyOrigin {
 		}
 	}
 
-	private static @Nullable String pathValues(HttpServletRequest request) {
+	private static @Nullable String resourceIdentifierOf(HttpServletRequest request) {
 		String pattern = String.valueOf(request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE));
 		if (pattern.contains("*") || pattern.contains("?")) {
 			return UrlPathHelper.defaultInstance.getPathWithinApplication(request);
@@ -90,12 +90,12 @@ final class HeaderKeyOrigin implements KeyOrigin {
 
 	@Override
 	public @Nullable String resource() {
-		return this.resource;
+		return this.resourceIdentifier;
 	}
 
 	@Override
 	public Duration keyWait() {
-		return KEY_WAIT;
+		return BUSY_KEY_TIMEOUT;
 	}
 
 }

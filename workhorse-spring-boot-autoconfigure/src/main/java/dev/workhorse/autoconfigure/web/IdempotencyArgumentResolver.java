@@ -32,7 +32,7 @@ final class IdempotencyArgumentResolver implements HandlerMethodArgumentResolver
 	 * The name of the request attribute that stores the {@link Idempotency} of the
 	 * request.
 	 */
-	static final String KEY = "dev.workhorse.idempotency";
+	static final String IDEMPOTENCY_ATTRIBUTE = "dev.workhorse.idempotency";
 
 	@Override
 	public boolean supportsParameter(MethodParameter parameter) {
@@ -55,7 +55,7 @@ final class IdempotencyArgumentResolver implements HandlerMethodArgumentResolver
 		if (user != null && StringUtils.hasText(user.getName())) {
 			key = key.owner(user.getName());
 		}
-		request.setAttribute(KEY, key);
+		request.setAttribute(IDEMPOTENCY_ATTRIBUTE, key);
 		return new Idempotency(HeaderKeyOrigin.register(key.key(), request), key.ttl());
 	}
 

@@ -30,12 +30,12 @@ enum IdempotencyKeyProblem implements Labeled {
 
 	private final String title;
 
-	private final String advice;
+	private final String clientInstruction;
 
-	IdempotencyKeyProblem(HttpStatus status, String title, String advice) {
+	IdempotencyKeyProblem(HttpStatus status, String title, String clientInstruction) {
 		this.status = status;
 		this.title = title;
-		this.advice = advice;
+		this.clientInstruction = clientInstruction;
 	}
 
 	String title() {
@@ -43,7 +43,7 @@ enum IdempotencyKeyProblem implements Labeled {
 	}
 
 	ProblemDetail detail() {
-		ProblemDetail detail = ProblemDetail.forStatusAndDetail(this.status, this.advice);
+		ProblemDetail detail = ProblemDetail.forStatusAndDetail(this.status, this.clientInstruction);
 		detail.setType(URI.create("urn:problem-type:idempotency-key-" + label()));
 		detail.setTitle(this.title);
 		return detail;

@@ -18,34 +18,34 @@ import org.jspecify.annotations.Nullable;
  */
 final class IssuedKeys {
 
-	private final Map<Reference<?>, KeyOrigin> origins = new ConcurrentHashMap<>();
+	private final Map<Reference<?>, KeyOrigin> originsByKeyIdentity = new ConcurrentHashMap<>();
 
-	private final ReferenceQueue<Object> collected = new ReferenceQueue<>();
+	private final ReferenceQueue<Object> garbageCollectedKeys = new ReferenceQueue<>();
 
 	/**
 	 * Return an equal key with a new {@code String} instance, by which {@link #find} can
 	 * look up its request.
 	 */
-	EnqueueKey issue(EnqueueKey key, KeyOrigin origin) {
-		for (Reference<?> gone = this.collected.poll(); gone != null; gone = this.collected.poll()) {
-			this.origins.remove(gone);
+	EnqueueKey createTrackedCopy(EnqueueKey key, KeyOrigin origin) {
+		for (Reference<?> gone = this.garbageCollectedKeys.poll(); gone != null; gone = this.garbageCollectedKeys.poll()) {
+			this.originsByKeyIdentity.remove(gone);
 		}
 		// Copy the string, because servers reuse one instance for equal headers of
 		// different requests.
 		String text = String.valueOf(key.value().toCharArray());
-		this.origins.put(new Identity(text, this.collected), origin);
+		this.originsByKeyIdentity.put(new WeakIdentityReference(text, this.garbageCollectedKeys), origin);
 		return new EnqueueKey(key.scope(), text, key.owner());
 	}
 
 	@Nullable KeyOrigin find(EnqueueKey key) {
-		return this.origins.get(new Identity(key.value(), null));
+		return this.originsByKeyIdentity.get(new WeakIdentityReference(key.value(), null));
 	}
 
-	private static final class Identity extends WeakReference<Object> {
+	private static final class WeakIdentityReference extends WeakReference<Object> {
 
 		private final int hash;
 
-		Identity(Object text, @Nullable ReferenceQueue<Object> queue) {
+		WeakIdentityReference(Object text, @Nullable ReferenceQueue<Object> queue) {
 			super(text, queue);
 			this.hash = System.identityHashCode(text);
 		}
@@ -53,7 +53,7 @@ final class IssuedKeys {
 		@Override
 		public boolean equals(@Nullable Object other) {
 			Object text = get();
-			return this == other || (text != null && other instanceof Identity identity && identity.refersTo(text));
+			return this == other || (text != null && other instanceof WeakIdentityReference identity && identity.refersTo(text));
 		}
 
 		@Override

@@ -38,7 +38,7 @@ public final class WorkhorseWebAutoConfiguration {
 
 			@Override
 			public void extendHandlerExceptionResolvers(List<HandlerExceptionResolver> resolvers) {
-				problems.ifAvailable((advice) -> IdempotencyProblemResolver.insert(advice, resolvers));
+				problems.ifAvailable((advice) -> IdempotencyProblemResolver.insertBeforeStandardResolver(advice, resolvers));
 			}
 
 		};

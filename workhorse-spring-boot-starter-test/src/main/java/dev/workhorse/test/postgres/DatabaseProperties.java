@@ -17,34 +17,34 @@ final class DatabaseProperties {
 
 	private static final String DIALECT = "org.hibernate.dialect.PostgreSQLDialect";
 
-	private static final List<String> SCRIPT_MODES = List.of("spring.sql.init.mode",
+	private static final List<String> SCRIPT_MODE_PROPERTIES = List.of("spring.sql.init.mode",
 			"spring.batch.jdbc.initialize-schema", "spring.integration.jdbc.initialize-schema",
 			"spring.quartz.jdbc.initialize-schema", "spring.session.jdbc.initialize-schema");
 
-	private static final String DDL = "spring.jpa.hibernate.ddl-auto";
+	private static final String DDL_AUTO_PROPERTY = "spring.jpa.hibernate.ddl-auto";
 
-	private static final String NATIVE_DDL = "spring.jpa.properties.hibernate.hbm2ddl.auto";
+	private static final String HIBERNATE_DDL_AUTO_PROPERTY = "spring.jpa.properties.hibernate.hbm2ddl.auto";
 
-	private final Environment configured;
+	private final Environment environment;
 
 	private final String url;
 
 	private final boolean newDatabase;
 
-	private final boolean migrated;
+	private final boolean usesMigrationTool;
 
-	private final boolean inMemory;
+	private final boolean replacesInMemoryDatabase;
 
 	/**
 	 * Create the properties.
-	 * @param migrated whether Flyway or Liquibase creates the application's tables
+	 * @param usesMigrationTool whether Flyway or Liquibase creates the application's tables
 	 */
-	DatabaseProperties(Environment configured, String url, boolean newDatabase, boolean migrated) {
-		this.configured = configured;
+	DatabaseProperties(Environment environment, String url, boolean newDatabase, boolean usesMigrationTool) {
+		this.environment = environment;
 		this.url = url;
 		this.newDatabase = newDatabase;
-		this.migrated = migrated;
-		this.inMemory = value("spring.datasource.url").matches("|jdbc:(h2|hsqldb|derby):mem.*");
+		this.usesMigrationTool = usesMigrationTool;
+		this.replacesInMemoryDatabase = configuredValue("spring.datasource.url").matches("|jdbc:(h2|hsqldb|derby):mem.*");
 	}
 
 	/**
@@ -52,10 +52,10 @@ final class DatabaseProperties {
 	 * expects an empty database at each start.
 	 */
 	boolean replacesInMemoryDatabase() {
-		return this.inMemory;
+		return this.replacesInMemoryDatabase;
 	}
 
-	Map<String, Object> replacements() {
+	Map<String, Object> overridingProperties() {
 		Map<String, Object> properties = new LinkedHashMap<>();
 		properties.put("spring.datasource.url", this.url);
 		properties.put("spring.datasource.driver-class-name", DRIVER);
@@ -66,12 +66,12 @@ final class DatabaseProperties {
 				"liquibase.driver-class-name");
 		replaceIfSet(properties, "postgresql", "jpa.database");
 		for (String name : List.of("spring.jpa.database-platform", "spring.jpa.properties.hibernate.dialect")) {
-			if (!value(name).isEmpty() && !value(name).contains("postg")) {
+			if (!configuredValue(name).isEmpty() && !configuredValue(name).contains("postg")) {
 				properties.put(name, DIALECT);
 			}
 		}
-		if (this.inMemory) {
-			initializeOnce(properties);
+		if (this.replacesInMemoryDatabase) {
+			initializeOnlyNewDatabase(properties);
 		}
 		return properties;
 	}
@@ -81,21 +81,21 @@ final class DatabaseProperties {
 	 * Spring Boot runs them at every start for an in-memory database. Here that would
 	 * duplicate rows, or drop rows that stored jobs and keys refer to.
 	 */
-	private void initializeOnce(Map<String, Object> properties) {
-		for (String mode : SCRIPT_MODES) {
-			if (!value(mode).equals("never")) {
+	private void initializeOnlyNewDatabase(Map<String, Object> properties) {
+		for (String mode : SCRIPT_MODE_PROPERTIES) {
+			if (!configuredValue(mode).equals("never")) {
 				properties.put(mode, (this.newDatabase) ? "always" : "never");
 			}
 		}
-		String name = (value(NATIVE_DDL).isEmpty()) ? DDL : NATIVE_DDL;
-		if (value(name).startsWith("create") || (value(name).isEmpty() && !this.migrated)) {
+		String name = (configuredValue(HIBERNATE_DDL_AUTO_PROPERTY).isEmpty()) ? DDL_AUTO_PROPERTY : HIBERNATE_DDL_AUTO_PROPERTY;
+		if (configuredValue(name).startsWith("create") || (configuredValue(name).isEmpty() && !this.usesMigrationTool)) {
 			properties.put(name, (this.newDatabase) ? "create" : "update");
 		}
 	}
 
 	private void replaceIfSet(Map<String, Object> properties, String value, String... names) {
 		for (String name : names) {
-			if (!value("spring." + name).isEmpty()) {
+			if (!configuredValue("spring." + name).isEmpty()) {
 				properties.put("spring." + name, value);
 			}
 		}
@@ -103,9 +103,9 @@ final class DatabaseProperties {
 
 	// Tolerates an unresolvable placeholder, which may name a variable that only exists
 	// in production.
-	private String value(String name) {
+	private String configuredValue(String name) {
 		try {
-			return this.configured.getProperty(name, "").strip().toLowerCase(Locale.ROOT);
+			return this.environment.getProperty(name, "").strip().toLowerCase(Locale.ROOT);
 		}
 		catch (IllegalArgumentException ex) {
 			return "unresolved";

@@ -77,7 +77,7 @@ record PostgresBinaries(Path directory, int version) {
 	 * Whether the process with this id runs these binaries, or those of another version
 	 * that were unpacked next to them.
 	 */
-	boolean isRunningAs(long pid) {
+	boolean isRunByProcess(long pid) {
 		return ProcessHandle.of(pid)
 			.flatMap((process) -> process.info().command())
 			.filter((command) -> Path.of(command).startsWith(this.directory.resolve("..").normalize()))

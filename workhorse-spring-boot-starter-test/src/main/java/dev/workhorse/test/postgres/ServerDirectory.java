@@ -20,7 +20,7 @@ final class ServerDirectory {
 	 * The directories that this JVM has locked. They are tracked here, because opening
 	 * and closing a second channel to a lock file would release this JVM's lock.
 	 */
-	private static final Set<Path> locked = new HashSet<>();
+	private static final Set<Path> lockedDirectories = new HashSet<>();
 
 	private final Path path;
 
@@ -38,8 +38,8 @@ final class ServerDirectory {
 	 * Lock a directory, or return null if it is in use.
 	 */
 	static @Nullable ServerDirectory tryLock(Path path, boolean temporary) throws IOException {
-		synchronized (locked) {
-			if (locked.contains(path)) {
+		synchronized (lockedDirectories) {
+			if (lockedDirectories.contains(path)) {
 				return null;
 			}
 			FileChannel channel = FileChannel.open(Files.createDirectories(path).resolve("lock"),
@@ -48,7 +48,7 @@ final class ServerDirectory {
 				channel.close();
 				return null;
 			}
-			locked.add(path);
+			lockedDirectories.add(path);
 			return new ServerDirectory(path, channel, temporary);
 		}
 	}
@@ -70,13 +70,13 @@ final class ServerDirectory {
 	 * delete. It exists until a development database is fully initialized, and always for
 	 * a test's database.
 	 */
-	Path disposable() {
+	Path disposableMarkerFile() {
 		return this.path.resolve("disposable");
 	}
 
 	void unlock() throws IOException {
-		synchronized (locked) {
-			locked.remove(this.path);
+		synchronized (lockedDirectories) {
+			lockedDirectories.remove(this.path);
 			this.lock.close();
 		}
 	}

@@ -29,7 +29,7 @@ record ServerHome(Path path) {
 		}
 		else if (!Files.exists(path.resolve(MARKER_FILE))) {
 			throw new StartupException("The directory %s for the embedded PostgreSQL has other files".formatted(path),
-					"set %s to a new or empty directory".formatted(EmbeddedPostgresLauncher.DIRECTORY), null);
+					"set %s to a new or empty directory".formatted(EmbeddedPostgresLauncher.DIRECTORY_PROPERTY), null);
 		}
 		return new ServerHome(path);
 	}
@@ -46,7 +46,7 @@ record ServerHome(Path path) {
 			throw new StartupException(
 					"Another running application uses the embedded PostgreSQL in %s".formatted(this.path),
 					"stop that application, or set %s to another directory"
-						.formatted(EmbeddedPostgresLauncher.DIRECTORY),
+						.formatted(EmbeddedPostgresLauncher.DIRECTORY_PROPERTY),
 					null);
 		}
 		return directory;

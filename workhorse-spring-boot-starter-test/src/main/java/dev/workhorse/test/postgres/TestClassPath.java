@@ -21,7 +21,7 @@ final class TestClassPath {
 	private TestClassPath() {
 	}
 
-	static void require(ClassLoader classLoader) {
+	static void requireTestClasses(ClassLoader classLoader) {
 		try {
 			if (Collections.list(classLoader.getResources("")).stream().noneMatch(TestClassPath::isTestClasses)) {
 				throw new StartupException(

@@ -75,7 +75,7 @@ class DatabasePropertiesTests {
 	private static Map<String, Object> replacements(boolean newDatabase, boolean migrated, String... properties) {
 		MockEnvironment environment = new MockEnvironment();
 		TestPropertyValues.of(properties).applyTo(environment);
-		return new DatabaseProperties(environment, URL, newDatabase, migrated).replacements();
+		return new DatabaseProperties(environment, URL, newDatabase, migrated).overridingProperties();
 	}
 
 }

@@ -33,7 +33,7 @@ final class MissedEventDetector implements ApplicationListener<PayloadApplicatio
 		return false;
 	}
 
-	void report(DurableEvents events) {
+	void reportMissedEvents(DurableEvents events) {
 		this.listenersRegistered = true;
 		for (ResolvableType type : this.earlyEventTypes) {
 			for (DurableListener listener : events.listenersFor(type)) {

@@ -31,7 +31,7 @@ final class BoundedValidation {
 			SPRING_VALIDATION_PACKAGE + "LocalValidatorFactoryBean",
 			SPRING_VALIDATION_PACKAGE + "OptionalValidatorFactoryBean");
 
-	private static final int MAX_MESSAGES = 100;
+	private static final int MAX_VIOLATION_MESSAGES = 100;
 
 	private BoundedValidation() {
 	}
@@ -53,7 +53,7 @@ final class BoundedValidation {
 			Class<?> context = ClassUtils.forName("jakarta.validation.ValidatorContext", loader);
 			Class<?> interpolator = ClassUtils.forName("jakarta.validation.MessageInterpolator", loader);
 			Object messages = Proxy.newProxyInstance(loader, new Class<?>[] { interpolator },
-					firstMessagesOf(factory.getMethod("getMessageInterpolator").invoke(validator)));
+					messageLimitingHandler(factory.getMethod("getMessageInterpolator").invoke(validator)));
 			Object configured = context.getMethod("messageInterpolator", interpolator)
 				.invoke(factory.getMethod("usingContext").invoke(validator), messages);
 			return (Validator) ClassUtils.forName(SPRING_VALIDATION_PACKAGE + "SpringValidatorAdapter", loader)
@@ -65,10 +65,10 @@ final class BoundedValidation {
 		}
 	}
 
-	private static InvocationHandler firstMessagesOf(Object interpolator) {
+	private static InvocationHandler messageLimitingHandler(Object interpolator) {
 		AtomicInteger messages = new AtomicInteger();
 		return (proxy, method, arguments) -> {
-			if (method.getName().equals("interpolate") && messages.incrementAndGet() > MAX_MESSAGES) {
+			if (method.getName().equals("interpolate") && messages.incrementAndGet() > MAX_VIOLATION_MESSAGES) {
 				return PayloadErrors.UNDESCRIBED + messages;
 			}
 			try {

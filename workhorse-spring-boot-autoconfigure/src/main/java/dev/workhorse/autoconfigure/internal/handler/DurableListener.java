@@ -44,7 +44,7 @@ public record DurableListener(ResolvableType event, String jobType, String queue
 		annotation = values.resolve(annotation, DurableEventListener.class);
 		ResolvableType event = ResolvableType.forType(handler.payloadType());
 		Class<?> eventClass = event.toClass();
-		check(method, eventClass, handler);
+		checkListenerMethod(method, eventClass, handler);
 		String id = (!annotation.id().isEmpty()) ? annotation.id()
 				: "%s.%s(%s)".formatted(beanClass.getName(), method.getName(), eventClass.getSimpleName());
 		String queue = (!annotation.queue().equals(JobOptions.DEFAULT_QUEUE)) ? Bounds.name("queue", annotation.queue())
@@ -52,13 +52,13 @@ public record DurableListener(ResolvableType event, String jobType, String queue
 		return new DurableListener(event, id, queue, hasTypeInfo(eventClass));
 	}
 
-	private static void check(Method method, Class<?> event, JobHandlerMethod handler) {
+	private static void checkListenerMethod(Method method, Class<?> event, JobHandlerMethod handler) {
 		rejectIf(event == Object.class, handler + " does not say which event it listens for",
 				"add a parameter of the event's class");
 		rejectIf(ApplicationEvent.class.isAssignableFrom(event),
 				"%s listens for %s, an ApplicationEvent, which cannot be stored".formatted(handler, event.getName()),
 				"publish a plain object such as a record, or use @EventListener");
-		rejectIf(isUnreadable(event),
+		rejectIf(isAbstractWithoutTypeInfo(event),
 				"%s listens for %s, which is abstract, so the event cannot be read back".formatted(handler,
 						event.getName()),
 				"listen for the classes that are published, or annotate the abstract one with @JsonTypeInfo");
@@ -71,7 +71,7 @@ public record DurableListener(ResolvableType event, String jobType, String queue
 		PayloadType.of(event);
 	}
 
-	private static boolean isUnreadable(Class<?> event) {
+	private static boolean isAbstractWithoutTypeInfo(Class<?> event) {
 		return Modifier.isAbstract(event.getModifiers()) && !event.isPrimitive() && !event.isArray()
 				&& !event.getName().startsWith("java.") && !hasTypeInfo(event);
 	}

@@ -22,7 +22,7 @@ final class FailureHandlerMethods {
 	private FailureHandlerMethods() {
 	}
 
-	static void check(Method method, JobHandlerMethod handler) {
+	static void checkDeclaration(Method method, JobHandlerMethod handler) {
 		if (!handler.isFailureHandler()) {
 			rejectIf(handler.takes(JobFailure.class), handler + " takes a JobFailure, but is not a failure handler",
 					"annotate it with @JobFailureHandler instead, or remove the parameter");

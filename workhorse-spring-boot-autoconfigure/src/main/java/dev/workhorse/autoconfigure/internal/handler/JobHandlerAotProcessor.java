@@ -28,10 +28,10 @@ final class JobHandlerAotProcessor implements BeanRegistrationAotProcessor {
 		if (methods.isEmpty()) {
 			return null;
 		}
-		return (context, code) -> methods.forEach((method) -> register(context.getRuntimeHints().reflection(), method));
+		return (context, code) -> methods.forEach((method) -> registerHints(context.getRuntimeHints().reflection(), method));
 	}
 
-	private void register(ReflectionHints hints, Method method) {
+	private void registerHints(ReflectionHints hints, Method method) {
 		hints.registerMethod(method, ExecutableMode.INVOKE);
 		Arrays.stream(method.getGenericParameterTypes())
 			.filter((type) -> !JobHandlerSignature.isFromContext(type))

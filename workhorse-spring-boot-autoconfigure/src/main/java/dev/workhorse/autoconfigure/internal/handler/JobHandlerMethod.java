@@ -47,7 +47,7 @@ final class JobHandlerMethod implements Handler<Object> {
 	 * Caches the method to invoke for each runtime class of the bean. For a proxy, this
 	 * differs from the declared method.
 	 */
-	private final Map<Class<?>, Method> invocable = new ConcurrentHashMap<>();
+	private final Map<Class<?>, Method> invocableMethodsByClass = new ConcurrentHashMap<>();
 
 	JobHandlerMethod(BeanFactory beanFactory, String beanName, Class<?> beanClass, Method method) {
 		this.beanFactory = beanFactory;
@@ -95,7 +95,7 @@ final class JobHandlerMethod implements Handler<Object> {
 	// Checks the annotations by hand, because Spring 6.2 does not have the Nullness class
 	// yet.
 	private boolean isNullable(int index) {
-		if (KotlinFunctions.isReflectable(this.method)) {
+		if (KotlinFunctions.supportsKotlinReflection(this.method)) {
 			return KotlinFunctions.isNullable(this.method, index);
 		}
 		Parameter parameter = this.method.getParameters()[index];
@@ -108,7 +108,7 @@ final class JobHandlerMethod implements Handler<Object> {
 	 * @param type the type of the bean, possibly a proxy
 	 */
 	void checkInvocable(Class<?> type) {
-		invocable(type);
+		findInvocableMethod(type);
 	}
 
 	@Override
@@ -125,7 +125,7 @@ final class JobHandlerMethod implements Handler<Object> {
 
 	@Nullable Object call(@Nullable Object[] arguments) throws Exception {
 		Object bean = this.beanFactory.getBean(this.beanName);
-		Method target = this.invocable.computeIfAbsent(bean.getClass(), this::invocable);
+		Method target = this.invocableMethodsByClass.computeIfAbsent(bean.getClass(), this::findInvocableMethod);
 		return (bean instanceof Advised) ? new AdvisedCall(this, target).run(() -> call(target, bean, arguments))
 				: call(target, bean, arguments);
 	}
@@ -151,8 +151,8 @@ final class JobHandlerMethod implements Handler<Object> {
 		return (cause instanceof Exception exception) ? exception : new UndeclaredThrowableException(cause);
 	}
 
-	private Method invocable(Class<?> type) {
-		JobHandlerSignature.checkProxy(this.method, type, toString());
+	private Method findInvocableMethod(Class<?> type) {
+		JobHandlerSignature.rejectFinalProxiedMethod(this.method, type, toString());
 		try {
 			Method selected = AopUtils.selectInvocableMethod(this.method, type);
 			ReflectionUtils.makeAccessible(selected);

@@ -23,16 +23,16 @@ final class JobHandlerRecurrences {
 
 	private static final String DISABLED_SCHEDULE = "-";
 
-	private final AnnotationValues values;
+	private final AnnotationValues annotationValues;
 
-	JobHandlerRecurrences(AnnotationValues values) {
-		this.values = values;
+	JobHandlerRecurrences(AnnotationValues annotationValues) {
+		this.annotationValues = annotationValues;
 	}
 
-	HandlerDefinition addTo(HandlerDefinition definition, Method method, JobHandlerMethod handler) {
+	HandlerDefinition addRecurringJobsTo(HandlerDefinition definition, Method method, JobHandlerMethod handler) {
 		HandlerDefinition recurring = definition;
 		for (Recurring written : AnnotatedElementUtils.findMergedRepeatableAnnotations(method, Recurring.class)) {
-			Recurring annotation = this.values.resolve(written, Recurring.class);
+			Recurring annotation = this.annotationValues.resolve(written, Recurring.class);
 			List<String> timetables = Stream.of(annotation.cron(), annotation.every(), annotation.fixedDelay())
 				.filter(StringUtils::hasText)
 				.map(String::strip)
@@ -55,11 +55,11 @@ final class JobHandlerRecurrences {
 	}
 
 	private Recurrence recurrence(Recurring annotation) {
-		Recurrence recurrence = timetable(annotation).overlap(annotation.overlap()).catchUp(annotation.catchUp());
+		Recurrence recurrence = baseRecurrence(annotation).overlap(annotation.overlap()).catchUp(annotation.catchUp());
 		if (StringUtils.hasText(annotation.zone())) {
 			recurrence = recurrence.zone(annotation.zone().strip());
 		}
-		ZoneId zone = Objects.requireNonNullElseGet(recurrence.zone(), this.values::defaultZone);
+		ZoneId zone = Objects.requireNonNullElseGet(recurrence.zone(), this.annotationValues::defaultZone);
 		if (StringUtils.hasText(annotation.from())) {
 			recurrence = recurrence.from(TimeText.parse("from", annotation.from(), zone));
 		}
@@ -73,7 +73,7 @@ final class JobHandlerRecurrences {
 		return (StringUtils.hasLength(queue)) ? recurrence.queue(queue) : recurrence;
 	}
 
-	private static Recurrence timetable(Recurring annotation) {
+	private static Recurrence baseRecurrence(Recurring annotation) {
 		if (StringUtils.hasText(annotation.cron())) {
 			return Recurrence.cron(annotation.cron().strip());
 		}

@@ -53,11 +53,11 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 
 	private static final String COMPLETES_TOO_EARLY_MESSAGE = ", so the job would count as done before its work is finished";
 
-	private static final String COROUTINES = "kotlinx.coroutines.BuildersKt";
+	private static final String COROUTINES_CLASS_NAME = "kotlinx.coroutines.BuildersKt";
 
 	static JobHandlerSignature of(Method method, Class<?> beanClass, String description) {
 		checkInvocableAsHandler(method, description);
-		checkAsync(method, beanClass, description);
+		rejectAsyncAnnotations(method, beanClass, description);
 		List<Class<?>> parameters = List.of(method.getParameterTypes());
 		if (KotlinDetector.isSuspendingFunction(method)) {
 			parameters = parameters.subList(0, parameters.size() - 1);
@@ -92,7 +92,7 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 		rejectIf(Modifier.isStatic(method.getModifiers()), description + " is static", "make it an instance method");
 		rejectIf(
 				KotlinDetector.isSuspendingFunction(method)
-						&& !ClassUtils.isPresent(COROUTINES, JobHandlerSignature.class.getClassLoader()),
+						&& !ClassUtils.isPresent(COROUTINES_CLASS_NAME, JobHandlerSignature.class.getClassLoader()),
 				description + " is a suspending function, but Kotlin's coroutines library is missing",
 				"add the dependency org.jetbrains.kotlinx:kotlinx-coroutines-reactor");
 		Class<?> returned = KotlinFunctions.valueType(method);
@@ -105,7 +105,7 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 	 * the method and the bean's class, including overridden methods, superclasses and
 	 * interfaces.
 	 */
-	private static void checkAsync(Method method, Class<?> beanClass, String description) {
+	private static void rejectAsyncAnnotations(Method method, Class<?> beanClass, String description) {
 		for (String name : ASYNC_ANNOTATIONS) {
 			String annotation = " @" + ClassUtils.getShortName(name);
 			rejectIf(isAnnotated(method, name), description + " is" + annotation + COMPLETES_TOO_EARLY_MESSAGE,
@@ -152,7 +152,7 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 				|| (type.isArray() && hasTypeVariable(type.getComponentType()));
 	}
 
-	static void checkProxy(Method method, Class<?> type, String description) {
+	static void rejectFinalProxiedMethod(Method method, Class<?> type, String description) {
 		boolean byClass = SpringProxy.class.isAssignableFrom(type) && method.getDeclaringClass().isAssignableFrom(type);
 		rejectIf(byClass && Modifier.isFinal(method.getModifiers()),
 				description + " is final, so the proxy around its bean cannot delegate it",

@@ -24,23 +24,23 @@ final class JobTransactionAttribute extends DelegatingTransactionAttribute {
 
 	private final CurrentCall call;
 
-	private final long cancellationsSeenBefore;
+	private final long cancellationsSeenAtStart;
 
 	/**
 	 * Whether an AOP around advice encloses the handler's transaction. Such advice may
 	 * catch the handler's checked exception and run fallback code, which may rely on
 	 * Spring having committed the transaction.
 	 */
-	private final boolean mayHaveFallback;
+	private final boolean enclosedByAroundAdvice;
 
 	JobTransactionAttribute(RuleBasedTransactionAttribute rules, Method method, CurrentCall call) {
 		super(rules);
 		this.rules = rules;
 		this.method = method;
 		this.call = call;
-		this.cancellationsSeenBefore = call.cancellationsSeen();
+		this.cancellationsSeenAtStart = call.cancellationsSeen();
 		AdvisedCall proxyCall = AdvisedCall.of(method);
-		this.mayHaveFallback = proxyCall != null && proxyCall.hasEnteredAroundAdvice();
+		this.enclosedByAroundAdvice = proxyCall != null && proxyCall.hasEnteredAroundAdvice();
 	}
 
 	@Override
@@ -50,13 +50,13 @@ final class JobTransactionAttribute extends DelegatingTransactionAttribute {
 		}
 		if (AdvisedCall.of(this.method) != null) {
 			return this.call.isStopped()
-					|| (!this.mayHaveFallback && !declares(ex) && this.call.mayRollBackForFailedStep(ex));
+					|| (!this.enclosedByAroundAdvice && !methodDeclaresException(ex) && this.call.mayRollBackForFailedStep(ex));
 		}
 		// This transactional method is not the handler, but a service that the handler
 		// calls. The handler may catch its exception and rely on its commit. So roll back
 		// only if Workhorse has stopped the job in a way that may have cut this method
 		// short, such as by an interrupt.
-		return this.call.wasCodeCutShortByStopSince(this.cancellationsSeenBefore);
+		return this.call.wasCodeCutShortByStopSince(this.cancellationsSeenAtStart);
 	}
 
 	private boolean hasRuleFor(Throwable ex) {
@@ -65,7 +65,7 @@ final class JobTransactionAttribute extends DelegatingTransactionAttribute {
 			.anyMatch((rule) -> !(rule instanceof RollbackOnStopRule) && rule.getDepth(ex) >= 0);
 	}
 
-	private boolean declares(Throwable ex) {
+	private boolean methodDeclaresException(Throwable ex) {
 		return Stream.of(this.method.getExceptionTypes()).anyMatch((type) -> type.isInstance(ex));
 	}
 

@@ -29,10 +29,10 @@ public final class ThreadStateInterceptor implements WorkhorseInterceptor {
 	public ThreadStateInterceptor() {
 		this.stateSavers.add(ThreadStateInterceptor::saveLocale);
 		if (isPresent("org.springframework.security.core.context.SecurityContextHolder")) {
-			this.stateSavers.add(Security::save);
+			this.stateSavers.add(SecurityContextSaver::save);
 		}
 		if (isPresent("org.springframework.web.context.request.RequestContextHolder")) {
-			this.stateSavers.add(Web::save);
+			this.stateSavers.add(RequestContextSaver::save);
 		}
 	}
 
@@ -42,16 +42,16 @@ public final class ThreadStateInterceptor implements WorkhorseInterceptor {
 
 	@Override
 	public <T> T aroundAttempt(JobContext job, Map<String, String> traceContext, Callable<T> proceed) throws Exception {
-		return restoring(proceed);
+		return callAndRestoreState(proceed);
 	}
 
 	@Override
 	public <T> T aroundBatch(List<JobContext> jobs, List<Map<String, String>> traceContexts, Callable<T> proceed)
 			throws Exception {
-		return restoring(proceed);
+		return callAndRestoreState(proceed);
 	}
 
-	private <T> T restoring(Callable<T> proceed) throws Exception {
+	private <T> T callAndRestoreState(Callable<T> proceed) throws Exception {
 		List<Runnable> restores = new ArrayList<>(this.stateSavers.size());
 		this.stateSavers.forEach((saver) -> restores.add(saver.get()));
 		try {
@@ -67,7 +67,7 @@ public final class ThreadStateInterceptor implements WorkhorseInterceptor {
 		return () -> LocaleContextHolder.setLocaleContext(before);
 	}
 
-	private static final class Security {
+	private static final class SecurityContextSaver {
 
 		// Saves the Authentication rather than the SecurityContext, because a handler can
 		// modify the context in place.
@@ -84,7 +84,7 @@ public final class ThreadStateInterceptor implements WorkhorseInterceptor {
 
 	}
 
-	private static final class Web {
+	private static final class RequestContextSaver {
 
 		static Runnable save() {
 			RequestAttributes before = RequestContextHolder.getRequestAttributes();

@@ -36,10 +36,10 @@ import org.springframework.util.ClassUtils;
 final class AdviceBytecodeAnalyzer extends ClassVisitor {
 
 	/** The types of join points. They are given by name, because AspectJ is optional. */
-	private static final Set<String> JOIN_POINTS = Set.of("org/aspectj/lang/ProceedingJoinPoint",
+	private static final Set<String> JOIN_POINT_TYPE_NAMES = Set.of("org/aspectj/lang/ProceedingJoinPoint",
 			"org/aopalliance/intercept/MethodInvocation");
 
-	private static final String INVOKE = "invoke(Lorg/aopalliance/intercept/MethodInvocation;)Ljava/lang/Object;";
+	private static final String INTERCEPTOR_INVOKE_SIGNATURE = "invoke(Lorg/aopalliance/intercept/MethodInvocation;)Ljava/lang/Object;";
 
 	private static final String SUSPEND_EXECUTION = Type.getInternalName(SuspendExecution.class);
 
@@ -52,9 +52,9 @@ final class AdviceBytecodeAnalyzer extends ClassVisitor {
 
 	private final Class<?> advice;
 
-	private final String name;
+	private final String analyzedClassName;
 
-	private final Map<String, MethodBody> methods = new HashMap<>();
+	private final Map<String, MethodBody> methodsBySignature = new HashMap<>();
 
 	private final List<Call> interceptorLambdas = new ArrayList<>();
 
@@ -63,14 +63,14 @@ final class AdviceBytecodeAnalyzer extends ClassVisitor {
 	private AdviceBytecodeAnalyzer(Class<?> advice, String name) {
 		super(SpringAsmInfo.ASM_VERSION);
 		this.advice = advice;
-		this.name = name;
+		this.analyzedClassName = name;
 		try (InputStream bytes = new ClassPathResource(name + ".class", advice.getClassLoader()).getInputStream()) {
 			ClassReader reader = new ClassReader(bytes);
 			reader.accept(this, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
 			this.superName = reader.getSuperName();
 		}
 		catch (IOException | IllegalArgumentException ex) {
-			this.methods.clear();
+			this.methodsBySignature.clear();
 		}
 	}
 
@@ -85,7 +85,7 @@ final class AdviceBytecodeAnalyzer extends ClassVisitor {
 		// check all interceptor lambdas of that class.
 		return (ClassUtils.isLambdaClass(interceptor))
 				? code.joinPointUseInCalls(code.interceptorLambdas, Set.of()) == JoinPointUse.PASSES
-				: code.letsWaitsPassIn(INVOKE);
+				: code.letsWaitsPassIn(INTERCEPTOR_INVOKE_SIGNATURE);
 	}
 
 	private boolean letsWaitsPassIn(String method) {
@@ -96,11 +96,11 @@ final class AdviceBytecodeAnalyzer extends ClassVisitor {
 		boolean classIsPlain = anyMethodMatches((body) -> body.proceeds) && !anyMethodMatches(
 				(body) -> body.passesJoinPointElsewhere() || (body.catchesErrors() && !body.triesWithResources));
 		return classIsPlain || anyMethodMatches((body) -> body.usesSuspendExecution)
-				|| (this.methods.containsKey(method) && joinPointUseInMethod(method, Set.of()) == JoinPointUse.PASSES);
+				|| (this.methodsBySignature.containsKey(method) && joinPointUseInMethod(method, Set.of()) == JoinPointUse.PASSES);
 	}
 
 	private boolean anyMethodMatches(Predicate<MethodBody> condition) {
-		return this.methods.values().stream().anyMatch(condition);
+		return this.methodsBySignature.values().stream().anyMatch(condition);
 	}
 
 	private JoinPointUse joinPointUseInCalls(List<Call> calls, Set<Call> callers) {
@@ -121,13 +121,13 @@ final class AdviceBytecodeAnalyzer extends ClassVisitor {
 		// Assume that any of its methods is called, and that the unknown caller may catch
 		// the SuspendExecution that proceed() throws.
 		if (method.startsWith("<init>")) {
-			return this.methods.values()
+			return this.methodsBySignature.values()
 				.stream()
 				.map((body) -> body.use(path))
 				.reduce(JoinPointUse.ONLY_READS, JoinPointUse::or)
 				.caught();
 		}
-		MethodBody body = this.methods.get(method);
+		MethodBody body = this.methodsBySignature.get(method);
 		if (body != null) {
 			return body.use(path);
 		}
@@ -144,11 +144,11 @@ final class AdviceBytecodeAnalyzer extends ClassVisitor {
 	public @Nullable MethodVisitor visitMethod(int access, String name, String descriptor, @Nullable String signature,
 			String @Nullable [] exceptions) {
 		return (Modifier.isAbstract(access)) ? null
-				: this.methods.computeIfAbsent(name + descriptor, (key) -> new MethodBody());
+				: this.methodsBySignature.computeIfAbsent(name + descriptor, (key) -> new MethodBody());
 	}
 
 	private static boolean takesJoinPoint(String descriptor) {
-		return Stream.of(Type.getArgumentTypes(descriptor)).map(Type::getInternalName).anyMatch(JOIN_POINTS::contains);
+		return Stream.of(Type.getArgumentTypes(descriptor)).map(Type::getInternalName).anyMatch(JOIN_POINT_TYPE_NAMES::contains);
 	}
 
 	/**
@@ -211,7 +211,7 @@ final class AdviceBytecodeAnalyzer extends ClassVisitor {
 
 		boolean passesJoinPointElsewhere() {
 			return this.calls.stream()
-				.anyMatch((call) -> call.isCallback() || !call.owner().equals(AdviceBytecodeAnalyzer.this.name));
+				.anyMatch((call) -> call.isCallback() || !call.owner().equals(AdviceBytecodeAnalyzer.this.analyzedClassName));
 		}
 
 		@Override
@@ -240,7 +240,7 @@ final class AdviceBytecodeAnalyzer extends ClassVisitor {
 
 		@Override
 		public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-			this.proceeds |= JOIN_POINTS.contains(owner) && name.equals("proceed");
+			this.proceeds |= JOIN_POINT_TYPE_NAMES.contains(owner) && name.equals("proceed");
 			this.triesWithResources |= name.equals("addSuppressed");
 			this.generatedCatchesOfLastCall = GENERATED_CATCHES_BY_CALL.getOrDefault(name, 0);
 			if (takesJoinPoint(descriptor)) {
@@ -255,7 +255,7 @@ final class AdviceBytecodeAnalyzer extends ClassVisitor {
 				if (takesJoinPoint(descriptor)) {
 					this.calls.add(new Call(lambda.getOwner(), method, true));
 				}
-				if (INVOKE.equals(name + arguments[0])) {
+				if (INTERCEPTOR_INVOKE_SIGNATURE.equals(name + arguments[0])) {
 					AdviceBytecodeAnalyzer.this.interceptorLambdas.add(new Call(lambda.getOwner(), method, false));
 				}
 			}

@@ -26,7 +26,7 @@ final class DeclaredPropertyNames {
 
 	private final PayloadCodec codec;
 
-	private final Map<Type, Map<String, ResolvableType>> members = new ConcurrentHashMap<>();
+	private final Map<Type, Map<String, ResolvableType>> memberTypesByOwner = new ConcurrentHashMap<>();
 
 	DeclaredPropertyNames(PayloadCodec codec) {
 		this.codec = codec;
@@ -37,7 +37,7 @@ final class DeclaredPropertyNames {
 	 * set of members.
 	 */
 	Map<String, ResolvableType> of(Type type) {
-		return this.members.computeIfAbsent(type, (key) -> {
+		return this.memberTypesByOwner.computeIfAbsent(type, (key) -> {
 			try {
 				List<PayloadMember> found = Objects.requireNonNullElse(this.codec.members(type), List.of());
 				return found.stream()
@@ -55,9 +55,9 @@ final class DeclaredPropertyNames {
 	 */
 	Set<String> undeclaredNamesIn(String json, Type type) {
 		Set<String> others = new HashSet<>();
-		try (JsonParser parser = JsonShape.PARSERS.createParser(json)) {
+		try (JsonParser parser = JsonShape.PARSER_FACTORY.createParser(json)) {
 			parser.nextToken();
-			collect(parser, ResolvableType.forType(type), others);
+			collectUndeclaredNames(parser, ResolvableType.forType(type), others);
 		}
 		catch (IOException ex) {
 			// Ignore invalid JSON here; the error is reported when the payload is read.
@@ -65,14 +65,14 @@ final class DeclaredPropertyNames {
 		return others;
 	}
 
-	private void collect(JsonParser parser, ResolvableType type, Set<String> others) throws IOException {
+	private void collectUndeclaredNames(JsonParser parser, ResolvableType type, Set<String> others) throws IOException {
 		if (type.toClass() == Optional.class) {
-			collect(parser, type.getGeneric(), others);
+			collectUndeclaredNames(parser, type.getGeneric(), others);
 		}
 		else if (parser.hasToken(JsonToken.START_ARRAY)) {
 			ResolvableType element = (type.isArray()) ? type.getComponentType() : type.asCollection().getGeneric();
 			while (parser.nextToken() != JsonToken.END_ARRAY) {
-				collect(parser, element, others);
+				collectUndeclaredNames(parser, element, others);
 			}
 		}
 		else if (parser.hasToken(JsonToken.START_OBJECT)) {
@@ -87,7 +87,7 @@ final class DeclaredPropertyNames {
 				if (!map && !empty && !declared.containsKey(name)) {
 					others.add(name);
 				}
-				collect(parser, (map) ? type.asMap().getGeneric(1) : declared.getOrDefault(name, ResolvableType.NONE),
+				collectUndeclaredNames(parser, (map) ? type.asMap().getGeneric(1) : declared.getOrDefault(name, ResolvableType.NONE),
 						others);
 			}
 		}

@@ -42,13 +42,13 @@ import org.springframework.util.ReflectionUtils;
  */
 public final class Jackson3AlternateNameHandler extends DeserializationProblemHandler {
 
-	private final PropertyNameMatcher spellings;
+	private final PropertyNameMatcher propertyNameMatcher;
 
-	private final EnumAndLocaleCorrector values;
+	private final EnumAndLocaleCorrector valueCorrector;
 
-	public Jackson3AlternateNameHandler(PropertyNameMatcher spellings, EnumAndLocaleCorrector values) {
-		this.spellings = spellings;
-		this.values = values;
+	public Jackson3AlternateNameHandler(PropertyNameMatcher propertyNameMatcher, EnumAndLocaleCorrector valueCorrector) {
+		this.propertyNameMatcher = propertyNameMatcher;
+		this.valueCorrector = valueCorrector;
 	}
 
 	/**
@@ -87,14 +87,14 @@ public final class Jackson3AlternateNameHandler extends DeserializationProblemHa
 			public ValueDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription.Supplier bean,
 					ValueDeserializer<?> deserializer) {
 				return (deserializer instanceof BeanDeserializerBase plain && hasFixedMembers.test(plain, bean.get())
-						&& plain.properties().hasNext()) ? new Reader(plain, names(config, bean.get(), plain))
+						&& plain.properties().hasNext()) ? new PropertyRenamingDeserializer(plain, knownPropertyNames(config, bean.get(), plain))
 								: deserializer;
 			}
 
 		});
 	}
 
-	private static KnownNames names(DeserializationConfig config, BeanDescription bean, BeanDeserializerBase plain) {
+	private static KnownNames knownPropertyNames(DeserializationConfig config, BeanDescription bean, BeanDeserializerBase plain) {
 		Set<String> others = new HashSet<>();
 		bean.findProperties().forEach((property) -> others.add(property.getName()));
 		others.addAll(bean.getIgnoredPropertyNames());
@@ -116,7 +116,7 @@ public final class Jackson3AlternateNameHandler extends DeserializationProblemHa
 
 	@Override
 	public @Nullable Object handleWeirdKey(DeserializationContext context, Class<?> type, String text, String failure) {
-		return (type.isEnum()) ? this.values.constant(type, text, NOT_HANDLED) : NOT_HANDLED;
+		return (type.isEnum()) ? this.valueCorrector.constant(type, text, NOT_HANDLED) : NOT_HANDLED;
 	}
 
 	@Override
@@ -126,7 +126,7 @@ public final class Jackson3AlternateNameHandler extends DeserializationProblemHa
 			return false;
 		}
 		Class<?> type = (bean instanceof Class<?> declared) ? declared : bean.getClass();
-		if (this.spellings.recordUnknown(type, name, deserializer::getKnownPropertyNames)) {
+		if (this.propertyNameMatcher.recordUnknown(type, name, deserializer::getKnownPropertyNames)) {
 			reportOverlookedField(type, name);
 		}
 		return false;
@@ -145,18 +145,18 @@ public final class Jackson3AlternateNameHandler extends DeserializationProblemHa
 		}
 	}
 
-	private final class Reader extends DelegatingDeserializer {
+	private final class PropertyRenamingDeserializer extends DelegatingDeserializer {
 
 		private final KnownNames names;
 
-		Reader(ValueDeserializer<?> plain, KnownNames names) {
+		PropertyRenamingDeserializer(ValueDeserializer<?> plain, KnownNames names) {
 			super(plain);
 			this.names = names;
 		}
 
 		@Override
 		protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> plain) {
-			return new Reader(plain, this.names);
+			return new PropertyRenamingDeserializer(plain, this.names);
 		}
 
 		// Do not rename the properties of a @JsonUnwrapped object, because it also
@@ -181,7 +181,7 @@ public final class Jackson3AlternateNameHandler extends DeserializationProblemHa
 				members.put(name, context.bufferAsCopyOfValue(parser));
 				name = parser.nextName();
 			}
-			Jackson3AlternateNameHandler.this.spellings.respell(this.names, members);
+			Jackson3AlternateNameHandler.this.propertyNameMatcher.respell(this.names, members);
 			try (TokenBuffer object = context.bufferForInputBuffering(parser)) {
 				object.writeStartObject();
 				for (Map.Entry<String, TokenBuffer> member : members.entrySet()) {

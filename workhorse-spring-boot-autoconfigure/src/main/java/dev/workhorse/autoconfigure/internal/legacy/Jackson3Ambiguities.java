@@ -60,7 +60,7 @@ public final class Jackson3Ambiguities {
 		return type.hasRawClass(Month.class) && format != null && format.shape().isNumeric();
 	}
 
-	private static boolean isSortedArray(DeserializationConfig config, BeanDescription.Supplier bean,
+	private static boolean isAlphabeticallyOrderedArray(DeserializationConfig config, BeanDescription.Supplier bean,
 			List<BeanPropertyDefinition> properties) {
 		JsonFormat format = bean.getClassAnnotations().get(JsonFormat.class);
 		return format != null && format.shape() == JsonFormat.Shape.ARRAY
@@ -115,7 +115,7 @@ public final class Jackson3Ambiguities {
 		public List<BeanPropertyDefinition> updateProperties(DeserializationConfig config,
 				BeanDescription.Supplier bean, List<BeanPropertyDefinition> properties) {
 			String type = bean.getBeanClass().getName();
-			if (isSortedArray(config, bean, properties)) {
+			if (isAlphabeticallyOrderedArray(config, bean, properties)) {
 				warnOnce(type + " is stored as an array, whose elements Jackson 2 and 3 put in different orders. "
 						+ "Add @JsonPropertyOrder with the order that is stored now");
 			}

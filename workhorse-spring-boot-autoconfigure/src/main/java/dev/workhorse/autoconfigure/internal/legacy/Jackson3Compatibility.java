@@ -33,39 +33,39 @@ import tools.jackson.databind.ser.std.ToStringSerializer;
  */
 public final class Jackson3Compatibility extends ValueDeserializerModifier {
 
-	private final EnumAndLocaleCorrector values;
+	private final EnumAndLocaleCorrector valueCorrector;
 
-	public Jackson3Compatibility(EnumAndLocaleCorrector values) {
-		this.values = values;
+	public Jackson3Compatibility(EnumAndLocaleCorrector valueCorrector) {
+		this.valueCorrector = valueCorrector;
 	}
 
 	@Override
 	public ValueDeserializer<?> modifyEnumDeserializer(DeserializationConfig config, JavaType type,
 			BeanDescription.Supplier bean, ValueDeserializer<?> deserializer) {
 		return (deserializer instanceof EnumDeserializer)
-				? new ValueReader(deserializer, enumConstantRule(config, type)) : deserializer;
+				? new CorrectingValueDeserializer(deserializer, enumConstantRule(config, type)) : deserializer;
 	}
 
 	@Override
 	public ValueDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription.Supplier bean,
 			ValueDeserializer<?> deserializer) {
 		return (bean.getBeanClass() == Locale.class && deserializer instanceof JDKFromStringDeserializer)
-				? new ValueReader(deserializer, this.values::parseLocaleWrittenByJackson2) : deserializer;
+				? new CorrectingValueDeserializer(deserializer, this.valueCorrector::parseLocaleWrittenByJackson2) : deserializer;
 	}
 
 	@Override
 	public KeyDeserializer modifyKeyDeserializer(DeserializationConfig config, JavaType type, KeyDeserializer keys) {
 		boolean standard = keys instanceof JDKKeyDeserializer;
 		if (standard && type.hasRawClass(Locale.class)) {
-			return new KeyReader(keys, this.values::parseLocaleWrittenByJackson2);
+			return new CorrectingKeyDeserializer(keys, this.valueCorrector::parseLocaleWrittenByJackson2);
 		}
-		return (standard && type.isEnumType()) ? new KeyReader(keys, enumConstantRule(config, type)) : keys;
+		return (standard && type.isEnumType()) ? new CorrectingKeyDeserializer(keys, enumConstantRule(config, type)) : keys;
 	}
 
 	private EnumAndLocaleCorrector.Rule enumConstantRule(DeserializationConfig config, JavaType type) {
 		AnnotatedClass annotated = config.classIntrospectorInstance().introspectClassAnnotations(type);
 		Enum<?>[] constants = (Enum<?>[]) type.getRawClass().getEnumConstants();
-		return this.values.constants(type.getRawClass(),
+		return this.valueCorrector.constants(type.getRawClass(),
 				config.getAnnotationIntrospector().findDefaultEnumValue(config, annotated, constants));
 	}
 
@@ -85,18 +85,18 @@ public final class Jackson3Compatibility extends ValueDeserializerModifier {
 			.build();
 	}
 
-	private static final class ValueReader extends DelegatingDeserializer {
+	private static final class CorrectingValueDeserializer extends DelegatingDeserializer {
 
 		private final EnumAndLocaleCorrector.Rule rule;
 
-		ValueReader(ValueDeserializer<?> plain, EnumAndLocaleCorrector.Rule rule) {
+		CorrectingValueDeserializer(ValueDeserializer<?> plain, EnumAndLocaleCorrector.Rule rule) {
 			super(plain);
 			this.rule = rule;
 		}
 
 		@Override
 		protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> plain) {
-			return new ValueReader(plain, this.rule);
+			return new CorrectingValueDeserializer(plain, this.rule);
 		}
 
 		@Override
@@ -108,13 +108,13 @@ public final class Jackson3Compatibility extends ValueDeserializerModifier {
 
 	}
 
-	private static final class KeyReader extends KeyDeserializer {
+	private static final class CorrectingKeyDeserializer extends KeyDeserializer {
 
 		private final KeyDeserializer plain;
 
 		private final EnumAndLocaleCorrector.Rule rule;
 
-		KeyReader(KeyDeserializer plain, EnumAndLocaleCorrector.Rule rule) {
+		CorrectingKeyDeserializer(KeyDeserializer plain, EnumAndLocaleCorrector.Rule rule) {
 			this.plain = plain;
 			this.rule = rule;
 		}

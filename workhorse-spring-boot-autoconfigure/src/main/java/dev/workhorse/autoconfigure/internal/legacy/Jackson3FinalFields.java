@@ -108,20 +108,20 @@ public final class Jackson3FinalFields extends ValueDeserializerModifier {
 		try {
 			Object reread = this.finalFieldSettingMapper
 				.readValue(this.finalFieldSettingMapper.writeValueAsString(initial), type);
-			return tree(reread).equals(Jackson3FinalFields::compare, tree(stored));
+			return toJsonTree(reread).equals(Jackson3FinalFields::zeroIfEqual, toJsonTree(stored));
 		}
 		catch (RuntimeException ex) {
 			return false;
 		}
 	}
 
-	private JsonNode tree(@Nullable Object value) {
+	private JsonNode toJsonTree(@Nullable Object value) {
 		return this.finalFieldSettingMapper.valueToTree(value);
 	}
 
 	// Compares doubles by numeric value, because PostgreSQL's jsonb returns 2.0E7 as
 	// 20000000.
-	private static int compare(JsonNode initial, JsonNode stored) {
+	private static int zeroIfEqual(JsonNode initial, JsonNode stored) {
 		boolean same = initial.equals(stored) || (initial.isDouble() && stored.isNumber()
 				&& initial.decimalValue().compareTo(stored.decimalValue()) == 0);
 		return (same) ? 0 : 1;

@@ -23,7 +23,7 @@ import dev.workhorse.payload.PayloadException;
  */
 final class JsonShape {
 
-	static final JsonFactory PARSERS = JsonFactory.builder()
+	static final JsonFactory PARSER_FACTORY = JsonFactory.builder()
 		.streamReadConstraints(StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).build())
 		.build();
 
@@ -31,25 +31,25 @@ final class JsonShape {
 	 * The number of values by path and kind. Paths are stored as hashes, because together
 	 * they can be far longer than the JSON.
 	 */
-	private final Map<PathAndKind, Integer> counts = new HashMap<>();
+	private final Map<PathAndKind, Integer> valueCounts = new HashMap<>();
 
-	private final Set<String> names = new HashSet<>();
+	private final Set<String> propertyNames = new HashSet<>();
 
 	private int blankStringCount;
 
 	JsonShape(String json) {
 		Deque<Long> objects = new ArrayDeque<>();
 		long path = 0;
-		try (JsonParser parser = PARSERS.createParser(json)) {
+		try (JsonParser parser = PARSER_FACTORY.createParser(json)) {
 			for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-				noteName(parser, token);
+				recordPropertyName(parser, token);
 				switch (token) {
 					case START_OBJECT -> objects.push(path);
 					case END_OBJECT -> path = objects.pop();
 					case FIELD_NAME -> path = childPathHash(objects.element(), parser.currentName());
 					case VALUE_STRING -> countText(path, parser.getText());
-					case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> count(path, "number");
-					case VALUE_TRUE, VALUE_FALSE -> count(path, "boolean");
+					case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> countValue(path, "number");
+					case VALUE_TRUE, VALUE_FALSE -> countValue(path, "boolean");
 					default -> {
 						// Nothing to count: array elements use the path of their array,
 						// and null does not count as a value.
@@ -65,14 +65,14 @@ final class JsonShape {
 	// Records the name of a JSON property, unless its value is an empty array. An empty
 	// array does not show that the mapper knows the property: it also writes one for a
 	// list that it failed to fill.
-	private void noteName(JsonParser parser, JsonToken token) {
+	private void recordPropertyName(JsonParser parser, JsonToken token) {
 		if (token.isScalarValue() || token == JsonToken.END_OBJECT) {
 			JsonStreamContext owner = parser.getParsingContext();
 			while (owner.inArray()) {
 				owner = owner.getParent();
 			}
 			if (owner.inObject()) {
-				this.names.add(owner.getCurrentName());
+				this.propertyNames.add(owner.getCurrentName());
 			}
 		}
 	}
@@ -85,12 +85,12 @@ final class JsonShape {
 			this.blankStringCount++;
 		}
 		else {
-			count(path, "text");
+			countValue(path, "text");
 		}
 	}
 
-	private void count(long path, String kind) {
-		this.counts.merge(new PathAndKind(path, kind), 1, Integer::sum);
+	private void countValue(long path, String kind) {
+		this.valueCounts.merge(new PathAndKind(path, kind), 1, Integer::sum);
 	}
 
 	private static long childPathHash(long path, String name) {
@@ -100,22 +100,22 @@ final class JsonShape {
 	/**
 	 * Return the names of all members, except those whose value is an empty array.
 	 */
-	Set<String> names() {
-		return this.names;
+	Set<String> propertyNames() {
+		return this.propertyNames;
 	}
 
-	int size() {
-		return this.blankStringCount + this.counts.values().stream().mapToInt(Integer::intValue).sum();
+	int valueCount() {
+		return this.blankStringCount + this.valueCounts.values().stream().mapToInt(Integer::intValue).sum();
 	}
 
 	/**
 	 * Count the values of this JSON that the other JSON lacks, or has as another kind,
 	 * such as a string instead of a number.
 	 */
-	int missingFrom(JsonShape other) {
-		return this.counts.entrySet()
+	int countValuesMissingFrom(JsonShape other) {
+		return this.valueCounts.entrySet()
 			.stream()
-			.mapToInt((entry) -> Math.max(0, entry.getValue() - other.counts.getOrDefault(entry.getKey(), 0)))
+			.mapToInt((entry) -> Math.max(0, entry.getValue() - other.valueCounts.getOrDefault(entry.getKey(), 0)))
 			.sum();
 	}
 
@@ -123,11 +123,11 @@ final class JsonShape {
 	 * Return whether the other JSON has one of this JSON's values as another kind, such
 	 * as a string instead of a number.
 	 */
-	boolean changesKindIn(JsonShape other) {
-		Set<Long> paths = other.counts.keySet().stream().map(PathAndKind::path).collect(Collectors.toSet());
-		return this.counts.keySet()
+	boolean hasValueKindChangedIn(JsonShape other) {
+		Set<Long> paths = other.valueCounts.keySet().stream().map(PathAndKind::path).collect(Collectors.toSet());
+		return this.valueCounts.keySet()
 			.stream()
-			.anyMatch((entry) -> paths.contains(entry.path()) && !other.counts.containsKey(entry));
+			.anyMatch((entry) -> paths.contains(entry.path()) && !other.valueCounts.containsKey(entry));
 	}
 
 	private record PathAndKind(long path, String kind) {

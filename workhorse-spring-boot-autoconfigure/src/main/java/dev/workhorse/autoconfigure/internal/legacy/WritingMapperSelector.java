@@ -39,7 +39,7 @@ public final class WritingMapperSelector implements SmartLifecycle {
 			+ "Jackson 2. In a new application, or beside nodes on Spring Boot 3.5, set "
 			+ "workhorse.payload.mapper=jackson2. If Workhorse already runs on Spring Boot 4, set it to jackson3";
 
-	private static final int MAX_JOBS = 1_000;
+	private static final int MAX_EXAMINED_JOBS = 1_000;
 
 	/**
 	 * The codec for which this class chooses whether Jackson 2 or Jackson 3 writes JSON,
@@ -72,7 +72,7 @@ public final class WritingMapperSelector implements SmartLifecycle {
 		Map<String, Type> payloads = this.payloadTypes.get();
 		boolean namesDiffer = codec.propertyNamesDiffer(NamingSample.class)
 				|| payloads.values().stream().anyMatch(codec::propertyNamesDiffer);
-		Evidence stored = examineLatestJobs(codec, payloads, namesDiffer);
+		LatestJobsFindings stored = examineLatestJobs(codec, payloads, namesDiffer);
 		if (stored.writer() == Mapper.JACKSON2) {
 			codec.writeWith(Mapper.JACKSON2);
 			SetupWarnings.shared()
@@ -91,21 +91,21 @@ public final class WritingMapperSelector implements SmartLifecycle {
 	/**
 	 * Examine the latest job of each type, until a payload reveals which mapper wrote it.
 	 */
-	private Evidence examineLatestJobs(TwoMappersCodec codec, Map<String, Type> payloads, boolean namesDiffer) {
+	private LatestJobsFindings examineLatestJobs(TwoMappersCodec codec, Map<String, Type> payloads, boolean namesDiffer) {
 		Set<String> examined = new HashSet<>();
 		boolean hasUnhandledType = false;
 		try {
 			Jobs store = this.jobs.getObject();
-			for (JobSummary job : store.list(JobFilter.all(), null, MAX_JOBS).items()) {
+			for (JobSummary job : store.list(JobFilter.all(), null, MAX_EXAMINED_JOBS).items()) {
 				Type type = payloads.get(job.type());
 				if (type == null) {
 					hasUnhandledType = true;
 				}
 				else if (examined.add(job.type())) {
 					String json = store.find(job.id()).map(JobDetails::payload).orElse("null");
-					Mapper writer = codec.writerOf(json, type, namesDiffer);
+					Mapper writer = codec.detectWritingMapper(json, type, namesDiffer);
 					if (writer != null) {
-						return new Evidence(writer, hasUnhandledType);
+						return new LatestJobsFindings(writer, hasUnhandledType);
 					}
 				}
 			}
@@ -116,7 +116,7 @@ public final class WritingMapperSelector implements SmartLifecycle {
 			// tenant.
 			logger.debug("Could not read the latest jobs", ex);
 		}
-		return new Evidence(null, hasUnhandledType);
+		return new LatestJobsFindings(null, hasUnhandledType);
 	}
 
 	@Override
@@ -143,7 +143,7 @@ public final class WritingMapperSelector implements SmartLifecycle {
 	 * @param hasUnhandledType whether one of the jobs has a type without a handler on
 	 * this node, so that its payload could not be examined
 	 */
-	private record Evidence(@Nullable Mapper writer, boolean hasUnhandledType) {
+	private record LatestJobsFindings(@Nullable Mapper writer, boolean hasUnhandledType) {
 	}
 
 	/**

@@ -16,22 +16,22 @@ import tools.jackson.databind.deser.jdk.NumberDeserializers.NumberDeserializer;
  */
 final class Jackson3DecimalPrecisionCheck extends ValueDeserializerModifier {
 
-	private final LostDigits digits = new LostDigits();
+	private final LostDigits lostDigitsCheck = new LostDigits();
 
 	@Override
 	public ValueDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription.Supplier bean,
 			ValueDeserializer<?> deserializer) {
-		return (deserializer.getClass() == NumberDeserializer.class) ? new CheckedNumbers() : deserializer;
+		return (deserializer.getClass() == NumberDeserializer.class) ? new PrecisionCheckingDeserializer() : deserializer;
 	}
 
-	private final class CheckedNumbers extends NumberDeserializer {
+	private final class PrecisionCheckingDeserializer extends NumberDeserializer {
 
 		@Override
 		public Object deserialize(JsonParser parser, DeserializationContext context) {
 			Object number = super.deserialize(parser, context);
 			if (number instanceof Double read && parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT)
 					&& parser.getStringLength() > LostDigits.SAFE_DIGITS) {
-				Jackson3DecimalPrecisionCheck.this.digits.check(parser.currentName(), parser.getString(), read);
+				Jackson3DecimalPrecisionCheck.this.lostDigitsCheck.check(parser.currentName(), parser.getString(), read);
 			}
 			return number;
 		}

@@ -26,7 +26,7 @@ import tools.jackson.databind.util.NameTransformer;
  */
 final class Jackson3ErasedTypes extends ValueSerializerModifier {
 
-	private final ErasedTypes erased = new ErasedTypes();
+	private final ErasedTypes erasedTypes = new ErasedTypes();
 
 	@Override
 	public ValueSerializer<?> modifySerializer(SerializationConfig config, BeanDescription.Supplier bean,
@@ -34,12 +34,12 @@ final class Jackson3ErasedTypes extends ValueSerializerModifier {
 		JsonTypeInfo.Value typeInfo = config.getAnnotationIntrospector()
 			.findPolymorphicTypeInfo(config, bean.getClassInfo());
 		if (ErasedTypes.canLoseTypeId(typeInfo) && serializer instanceof BeanSerializerBase plain) {
-			return new TypedSerializer(plain, bean.getType(), null);
+			return new TypeIdAddingSerializer(plain, bean.getType(), null);
 		}
 		return serializer;
 	}
 
-	private static @Nullable TypeSerializer prefixed(BeanSerializerBase bean, @Nullable TypeSerializer typeId) {
+	private static @Nullable TypeSerializer withStoredTypeIdName(BeanSerializerBase bean, @Nullable TypeSerializer typeId) {
 		if (typeId == null || typeId.getTypeInclusion() != JsonTypeInfo.As.PROPERTY) {
 			return typeId;
 		}
@@ -64,7 +64,7 @@ final class Jackson3ErasedTypes extends ValueSerializerModifier {
 	/**
 	 * A serializer that adds the type id when Jackson would write the value without one.
 	 */
-	private final class TypedSerializer extends ValueSerializer<Object> {
+	private final class TypeIdAddingSerializer extends ValueSerializer<Object> {
 
 		private final BeanSerializerBase plain;
 
@@ -72,7 +72,7 @@ final class Jackson3ErasedTypes extends ValueSerializerModifier {
 
 		private final @Nullable TypeSerializer typeId;
 
-		TypedSerializer(BeanSerializerBase plain, JavaType type, @Nullable TypeSerializer typeId) {
+		TypeIdAddingSerializer(BeanSerializerBase plain, JavaType type, @Nullable TypeSerializer typeId) {
 			this.plain = plain;
 			this.type = type;
 			this.typeId = typeId;
@@ -87,7 +87,7 @@ final class Jackson3ErasedTypes extends ValueSerializerModifier {
 		public ValueSerializer<?> createContextual(SerializationContext context, @Nullable BeanProperty property) {
 			ValueSerializer<?> contextual = this.plain.createContextual(context, property);
 			if (hasErasedType(property) && contextual instanceof BeanSerializerBase bean) {
-				return new TypedSerializer(bean, this.type, prefixed(bean, context.findTypeSerializer(this.type)));
+				return new TypeIdAddingSerializer(bean, this.type, withStoredTypeIdName(bean, context.findTypeSerializer(this.type)));
 			}
 			return contextual;
 		}
@@ -95,7 +95,7 @@ final class Jackson3ErasedTypes extends ValueSerializerModifier {
 		@Override
 		public void serialize(Object value, JsonGenerator generator, SerializationContext context) {
 			if (this.typeId == null || context.getAttribute(ErasedTypes.OMIT_TYPE_IDS) != null
-					|| !Jackson3ErasedTypes.this.erased.canWriteTypeIdOrWarn(this.type.getRawClass(),
+					|| !Jackson3ErasedTypes.this.erasedTypes.canWriteTypeIdOrWarn(this.type.getRawClass(),
 							this.typeId.getTypeInclusion())) {
 				this.plain.serialize(value, generator, context);
 			}

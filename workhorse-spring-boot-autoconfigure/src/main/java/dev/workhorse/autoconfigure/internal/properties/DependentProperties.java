@@ -28,32 +28,32 @@ final class DependentProperties {
 	 * @param queues the prefixes of the queues
 	 * @return a warning for each property that is ignored
 	 */
-	List<String> check(List<ConfigurationPropertyName> queues) {
+	List<String> findIneffectiveProperties(List<ConfigurationPropertyName> queues) {
 		for (ConfigurationPropertyName queue : queues) {
-			checkPeriod(queue.append("rate-period"), queue.append("rate-limit"));
-			checkPeriod(queue.append("rate-period-per-key"), queue.append("rate-limit-per-key"));
+			warnIfPeriodLacksLimit(queue.append("rate-period"), queue.append("rate-limit"));
+			warnIfPeriodLacksLimit(queue.append("rate-period-per-key"), queue.append("rate-limit-per-key"));
 		}
-		checkRoles(KnownProperties.ENDPOINT.append("roles"), KnownProperties.ENDPOINT.append("show-values"));
-		checkPerStore(KnownProperties.ROOT.append("metrics.per-store"),
+		warnIfRolesIgnored(KnownProperties.ENDPOINT.append("roles"), KnownProperties.ENDPOINT.append("show-values"));
+		warnIfPerStoreIgnored(KnownProperties.ROOT.append("metrics.per-store"),
 				KnownProperties.ROOT.append("metrics.interval"));
 		return this.warnings;
 	}
 
-	private void checkPeriod(ConfigurationPropertyName period, ConfigurationPropertyName limit) {
+	private void warnIfPeriodLacksLimit(ConfigurationPropertyName period, ConfigurationPropertyName limit) {
 		if (isSetTo(period, Duration.class, (value) -> true)
 				&& !isSetTo(limit, String.class, (value) -> !value.isBlank())) {
 			warn(period, "Set '%s' to limit the rate.".formatted(limit));
 		}
 	}
 
-	private void checkRoles(ConfigurationPropertyName roles, ConfigurationPropertyName show) {
+	private void warnIfRolesIgnored(ConfigurationPropertyName roles, ConfigurationPropertyName show) {
 		if (isSetTo(roles, String[].class, (value) -> value.length > 0)
 				&& !isSetTo(show, String.class, (value) -> !value.matches("(?i)never|always|"))) {
 			warn(roles, "Set '%s=when-authorized' to show values to these roles only.".formatted(show));
 		}
 	}
 
-	private void checkPerStore(ConfigurationPropertyName perStore, ConfigurationPropertyName interval) {
+	private void warnIfPerStoreIgnored(ConfigurationPropertyName perStore, ConfigurationPropertyName interval) {
 		if (isSetTo(perStore, Boolean.class, Boolean::booleanValue)
 				&& isSetTo(interval, Duration.class, Duration::isZero)) {
 			warn(perStore, "Set '%s' to more than 0 to count jobs.".formatted(interval));

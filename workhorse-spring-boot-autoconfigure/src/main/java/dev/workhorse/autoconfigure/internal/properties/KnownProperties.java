@@ -26,7 +26,7 @@ final class KnownProperties {
 
 	static final ConfigurationPropertyName ENDPOINT = ConfigurationPropertyName.of("management.endpoint.workhorse");
 
-	private final Map<ConfigurationPropertyName, Class<?>> types = new LinkedHashMap<>();
+	private final Map<ConfigurationPropertyName, Class<?>> typesByPropertyName = new LinkedHashMap<>();
 
 	/**
 	 * Create the list.
@@ -53,7 +53,7 @@ final class KnownProperties {
 
 	private void add(ConfigurationPropertyName name, Class<?> type) {
 		if (!type.isRecord()) {
-			this.types.put(name, type);
+			this.typesByPropertyName.put(name, type);
 			return;
 		}
 		for (RecordComponent component : type.getRecordComponents()) {
@@ -62,13 +62,13 @@ final class KnownProperties {
 	}
 
 	Set<ConfigurationPropertyName> names() {
-		return this.types.keySet();
+		return this.typesByPropertyName.keySet();
 	}
 
 	/**
 	 * The prefixes of the configured queues and of the default queue.
 	 */
-	List<ConfigurationPropertyName> queues() {
+	List<ConfigurationPropertyName> queuePrefixes() {
 		return names().stream()
 			.filter(QUEUES::isAncestorOf)
 			.map(ConfigurationPropertyName::getParent)
@@ -80,13 +80,13 @@ final class KnownProperties {
 		return ROOT.isAncestorOf(name) || ENDPOINT.isAncestorOf(name);
 	}
 
-	List<ConfigurationPropertyName> durations() {
-		return names().stream().filter((name) -> this.types.get(name) == Duration.class).toList();
+	List<ConfigurationPropertyName> durationPropertyNames() {
+		return names().stream().filter((name) -> this.typesByPropertyName.get(name) == Duration.class).toList();
 	}
 
 	boolean contains(ConfigurationPropertyName name) {
-		return this.types.containsKey(name)
-				|| (name.isLastElementIndexed() && this.types.get(name.getParent()) == List.class);
+		return this.typesByPropertyName.containsKey(name)
+				|| (name.isLastElementIndexed() && this.typesByPropertyName.get(name.getParent()) == List.class);
 	}
 
 	/**

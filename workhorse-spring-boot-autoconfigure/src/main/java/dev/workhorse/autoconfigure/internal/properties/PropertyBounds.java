@@ -17,29 +17,29 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
  */
 public final class PropertyBounds {
 
-	private static final Map<String, Property> PROPERTIES = new HashMap<>();
+	private static final Map<String, Property> PROPERTIES_BY_FIELD = new HashMap<>();
 
 	static {
-		add("schema", "workhorse.schema.name", (properties) -> properties.schema().name());
+		mapFieldToProperty("schema", "workhorse.schema.name", (properties) -> properties.schema().name());
 		// Never show the value in an error, because it is a secret.
-		add("pepper", "workhorse.keys.pepper", (properties) -> "");
-		add("idempotencyTtl", "workhorse.enqueue.idempotency-ttl",
+		mapFieldToProperty("pepper", "workhorse.keys.pepper", (properties) -> "");
+		mapFieldToProperty("idempotencyTtl", "workhorse.enqueue.idempotency-ttl",
 				(properties) -> properties.enqueue().idempotencyTtl());
-		add("maxAttempts", "workhorse.enqueue.max-attempts", (properties) -> properties.enqueue().maxAttempts());
-		add("retryPolicy", "workhorse.enqueue.retry-policy", (properties) -> properties.enqueue().retryPolicy());
-		add("keyWait", "workhorse.enqueue.key-wait", (properties) -> properties.enqueue().keyWait());
-		add("maxPayloadBytes", "workhorse.payload.max-size", (properties) -> properties.payload().maxSize());
-		add("lease", "workhorse.worker.lease", (properties) -> properties.worker().lease());
-		add("pollInterval", "workhorse.worker.poll-interval", (properties) -> properties.worker().pollInterval());
-		add("maxPostponement", "workhorse.worker.max-postponement",
+		mapFieldToProperty("maxAttempts", "workhorse.enqueue.max-attempts", (properties) -> properties.enqueue().maxAttempts());
+		mapFieldToProperty("retryPolicy", "workhorse.enqueue.retry-policy", (properties) -> properties.enqueue().retryPolicy());
+		mapFieldToProperty("keyWait", "workhorse.enqueue.key-wait", (properties) -> properties.enqueue().keyWait());
+		mapFieldToProperty("maxPayloadBytes", "workhorse.payload.max-size", (properties) -> properties.payload().maxSize());
+		mapFieldToProperty("lease", "workhorse.worker.lease", (properties) -> properties.worker().lease());
+		mapFieldToProperty("pollInterval", "workhorse.worker.poll-interval", (properties) -> properties.worker().pollInterval());
+		mapFieldToProperty("maxPostponement", "workhorse.worker.max-postponement",
 				(properties) -> properties.worker().maxPostponement());
-		add("queue", "workhorse.worker.queues", (properties) -> properties.worker().queues().keySet());
-		add("retention.succeeded", "workhorse.retention.succeeded", (properties) -> properties.retention().succeeded());
-		add("retention.failed", "workhorse.retention.failed", (properties) -> properties.retention().failed());
-		add("retention.cancelled", "workhorse.retention.cancelled", (properties) -> properties.retention().cancelled());
-		add("dedupeRetention", "workhorse.events.dedupe-retention",
+		mapFieldToProperty("queue", "workhorse.worker.queues", (properties) -> properties.worker().queues().keySet());
+		mapFieldToProperty("retention.succeeded", "workhorse.retention.succeeded", (properties) -> properties.retention().succeeded());
+		mapFieldToProperty("retention.failed", "workhorse.retention.failed", (properties) -> properties.retention().failed());
+		mapFieldToProperty("retention.cancelled", "workhorse.retention.cancelled", (properties) -> properties.retention().cancelled());
+		mapFieldToProperty("dedupeRetention", "workhorse.events.dedupe-retention",
 				(properties) -> properties.events().dedupeRetention());
-		add("retention.interval", "workhorse.retention.interval", (properties) -> properties.retention().interval());
+		mapFieldToProperty("retention.interval", "workhorse.retention.interval", (properties) -> properties.retention().interval());
 	}
 
 	private final WorkhorseProperties properties;
@@ -48,11 +48,11 @@ public final class PropertyBounds {
 		this.properties = properties;
 	}
 
-	private static void add(String field, String property, Function<WorkhorseProperties, @Nullable Object> value) {
-		PROPERTIES.put(field, new Property(property, value));
+	private static void mapFieldToProperty(String field, String property, Function<WorkhorseProperties, @Nullable Object> value) {
+		PROPERTIES_BY_FIELD.put(field, new Property(property, value));
 	}
 
-	public <T> T check(Supplier<T> configuration) {
+	public <T> T withPropertyErrors(Supplier<T> configuration) {
 		try {
 			return configuration.get();
 		}
@@ -65,7 +65,7 @@ public final class PropertyBounds {
 	 * Apply the settings of one queue, and report a value that is out of bounds under its
 	 * property, {@code workhorse.worker.queues.<name>.<setting>}.
 	 */
-	public static void checkQueue(String name, Runnable configuration) {
+	public static void withQueuePropertyErrors(String name, Runnable configuration) {
 		try {
 			configuration.run();
 		}
@@ -81,7 +81,7 @@ public final class PropertyBounds {
 	private RuntimeException toPropertyViolation(InvalidRequestException ex) {
 		// For a nested field such as retryPolicy.delay, fall back to the property of its
 		// first segment.
-		Property property = PROPERTIES.getOrDefault(ex.field(), PROPERTIES.get(ex.field().split("\\.", 2)[0]));
+		Property property = PROPERTIES_BY_FIELD.getOrDefault(ex.field(), PROPERTIES_BY_FIELD.get(ex.field().split("\\.", 2)[0]));
 		if (property == null) {
 			return ex;
 		}

@@ -65,11 +65,11 @@ final class JsonColumns {
 		Stream<ResolvableType> fields = Stream.of(raw.getDeclaredFields())
 			.filter((field) -> !Modifier.isStatic(field.getModifiers()))
 			.map(ResolvableType::forField);
-		return isMadeForJackson3(raw)
+		return directlyRequiresJackson3(raw)
 				|| Stream.concat(fields, Stream.of(type.getSuperType())).anyMatch((part) -> needsJackson3(part, seen));
 	}
 
-	private static boolean isMadeForJackson3(Class<?> type) {
+	private static boolean directlyRequiresJackson3(Class<?> type) {
 		ClassLoader loader = type.getClassLoader();
 		if (KotlinDetector.isKotlinType(type) && !type.isEnum()
 				&& ClassUtils.isPresent("tools.jackson.module.kotlin.KotlinModule", loader)

@@ -26,7 +26,7 @@ final class SpringBootVersionCheck
 
 	@Override
 	public void initialize(ConfigurableApplicationContext context) {
-		String problem = problem(SpringBootVersion.getVersion());
+		String problem = unsupportedVersionMessage(SpringBootVersion.getVersion());
 		if (problem != null) {
 			SetupWarnings.shared().report(SetupWarning.UNSUPPORTED_VERSION, "{} {}", problem, ACTION);
 		}
@@ -34,13 +34,13 @@ final class SpringBootVersionCheck
 
 	@Override
 	public @Nullable FailureAnalysis analyze(Throwable failure) {
-		String problem = problem(SpringBootVersion.getVersion());
+		String problem = unsupportedVersionMessage(SpringBootVersion.getVersion());
 		return (problem != null) ? new FailureAnalysis(
 				problem + " Startup failed with " + NestedExceptionUtils.getMostSpecificCause(failure), ACTION, failure)
 				: null;
 	}
 
-	static @Nullable String problem(@Nullable String version) {
+	static @Nullable String unsupportedVersionMessage(@Nullable String version) {
 		return (version != null && version.matches("([12]|3\\.[0-4])\\..*"))
 				? "Workhorse needs Spring Boot 3.5 or later, but this application runs on Spring Boot %s."
 					.formatted(version)

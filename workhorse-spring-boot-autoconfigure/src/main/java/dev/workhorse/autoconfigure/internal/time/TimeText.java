@@ -27,7 +27,7 @@ public final class TimeText {
 	 * Matches twelve digits that look like a date and time rather than epoch
 	 * milliseconds, because they begin as yyyyMMdd, yyMMdd, ddMMyyyy or MMddyyyy.
 	 */
-	private static final Pattern COMPACT_TIME = Pattern
+	private static final Pattern DATE_TIME_WITHOUT_SEPARATORS = Pattern
 		.compile("(?=\\d{12}$)((19|2\\d|99)?\\d\\d(0[1-9]|1[0-2])(0[1-9]|[12]\\d|3[01])|([0-3]\\d){2}20)\\d+");
 
 	private TimeText() {
@@ -48,7 +48,7 @@ public final class TimeText {
 	}
 
 	private static Instant read(String text, ZoneId zone) {
-		if (EPOCH_MILLIS.matcher(text).matches() && !COMPACT_TIME.matcher(text).matches()) {
+		if (EPOCH_MILLIS.matcher(text).matches() && !DATE_TIME_WITHOUT_SEPARATORS.matcher(text).matches()) {
 			return Instant.ofEpochMilli(Long.parseLong(text));
 		}
 		if (text.matches("\\p{Alpha}.*")) {

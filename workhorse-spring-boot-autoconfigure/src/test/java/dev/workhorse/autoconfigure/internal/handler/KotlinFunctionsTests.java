@@ -16,7 +16,7 @@ class KotlinFunctionsTests {
 	void nullabilityIsThatOfTheParameterAtTheIndex() throws NoSuchMethodException {
 		// limitedParallelism(parallelism: Int, name: String?)
 		Method method = CoroutineDispatcher.class.getMethod("limitedParallelism", int.class, String.class);
-		assertThat(KotlinFunctions.isReflectable(method)).isTrue();
+		assertThat(KotlinFunctions.supportsKotlinReflection(method)).isTrue();
 		assertThat(KotlinFunctions.isNullable(method, 0)).isFalse();
 		assertThat(KotlinFunctions.isNullable(method, 1)).isTrue();
 	}

@@ -29,14 +29,14 @@ import org.springframework.web.server.WebFilterChain;
 
 /**
  * Validates request bodies for the endpoint and the operator page in a WebFlux
- * application, using {@link RequestBodies}.
+ * application, using {@link RequestBodyValidator}.
  */
 final class ReactiveBodyFilter implements WebFilter {
 
-	private final RequestBodies bodies;
+	private final RequestBodyValidator bodyValidator;
 
-	ReactiveBodyFilter(RequestBodies bodies) {
-		this.bodies = bodies;
+	ReactiveBodyFilter(RequestBodyValidator bodyValidator) {
+		this.bodyValidator = bodyValidator;
 	}
 
 	@Override
@@ -49,15 +49,15 @@ final class ReactiveBodyFilter implements WebFilter {
 			.map((element) -> (element instanceof PathSegment segment) ? segment.valueToMatch().replace("/", "%2F")
 					: element.value())
 			.collect(Collectors.joining());
-		if (!this.bodies.isEndpointPath(path)) {
+		if (!this.bodyValidator.isEndpointPath(path)) {
 			return chain.filter(exchange);
 		}
-		return DataBufferUtils.join(request.getBody(), RequestBodies.MAX_BYTES)
-			.map(ReactiveBodyFilter::bytes)
+		return DataBufferUtils.join(request.getBody(), RequestBodyValidator.MAX_BYTES)
+			.map(ReactiveBodyFilter::readAndRelease)
 			.defaultIfEmpty(new byte[0])
 			.onErrorResume(DataBufferLimitException.class,
-					(ex) -> refuse(exchange, RequestBodies.TOO_LARGE).then(Mono.empty()))
-			.map((body) -> this.bodies.read(path, withBody(exchange, body).getRequest().getQueryParams(), body,
+					(ex) -> refuse(exchange, RequestBodyValidator.TOO_LARGE).then(Mono.empty()))
+			.map((body) -> this.bodyValidator.validateAndNormalize(path, withBody(exchange, body).getRequest().getQueryParams(), body,
 					request.getHeaders().getFirst(HttpHeaders.CONTENT_TYPE)))
 			.onErrorResume(InvalidEndpointRequestException.class,
 					(ex) -> refuse(exchange, Refusal.badRequest(ex)).then(Mono.empty()))
@@ -75,7 +75,7 @@ final class ReactiveBodyFilter implements WebFilter {
 		return refuse(exchange, Refusal.badRequest(reason)).subscribeOn(Schedulers.parallel());
 	}
 
-	static byte[] bytes(DataBuffer buffer) {
+	static byte[] readAndRelease(DataBuffer buffer) {
 		byte[] bytes = new byte[buffer.readableByteCount()];
 		buffer.read(bytes);
 		DataBufferUtils.release(buffer);
@@ -88,9 +88,9 @@ final class ReactiveBodyFilter implements WebFilter {
 			public MultiValueMap<String, String> getQueryParams() {
 				MultiValueMap<String, String> parameters = new LinkedMultiValueMap<>();
 				parameters.addAll(super.getQueryParams());
-				String text = getHeaders().getFirst(RequestBodies.SEARCH_HEADER);
+				String text = getHeaders().getFirst(RequestBodyValidator.SEARCH_HEADER);
 				if (text != null) {
-					parameters.add("q", RequestBodies.decodeSearch(text));
+					parameters.add("q", RequestBodyValidator.decodeSearchHeader(text));
 				}
 				return parameters;
 			}

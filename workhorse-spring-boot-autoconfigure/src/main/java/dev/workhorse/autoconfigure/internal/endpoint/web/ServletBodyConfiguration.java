@@ -30,7 +30,7 @@ final class ServletBodyConfiguration {
 	@Bean
 	FilterRegistrationBean<ServletBodyFilter> workhorseBodyFilter(ObjectProvider<PathMappedEndpoints> endpoints,
 			ObjectProvider<RouteTable> routes, ApplicationContext context) {
-		RequestBodies bodies = new RequestBodies(endpoints::getObject, routes::getObject);
+		RequestBodyValidator bodies = new RequestBodyValidator(endpoints::getObject, routes::getObject);
 		if (!context.containsLocalBean(JERSEY_FILTER)
 				|| !(context.getBean(JERSEY_FILTER) instanceof FilterRegistrationBean<?> jersey)) {
 			return new FilterRegistrationBean<>(new ServletBodyFilter(bodies, ""));

@@ -86,14 +86,14 @@ public final class WorkflowRoutes {
 	private record Graph(List<Node> nodes, boolean capped) implements OperationResponseBody {
 	}
 
-	private record Node(int stage, List<Edge> edges, List<Part> parts, @Nullable String type, @Nullable UUID groupId,
+	private record Node(int stage, List<Edge> edges, List<JobsInState> parts, @Nullable String type, @Nullable UUID groupId,
 			@Nullable UUID parentId, int steps, boolean hasGivenJob) {
 
 		static Node of(WorkflowGraph.Node node, ValueMasker values) {
 			List<Edge> edges = node.edges().stream().map((edge) -> new Edge(edge.from(), edge.kind())).toList();
-			List<Part> parts = node.parts()
+			List<JobsInState> parts = node.parts()
 				.stream()
-				.map((part) -> new Part(part.state(), part.jobs(), Job.of(part.first(), values)))
+				.map((part) -> new JobsInState(part.state(), part.jobs(), Job.of(part.first(), values)))
 				.toList();
 			return new Node(node.stage(), edges, parts, node.type(), node.groupId(), node.parentId(), node.steps(),
 					node.hasGivenJob());
@@ -104,7 +104,7 @@ public final class WorkflowRoutes {
 	private record Edge(int from, String kind) {
 	}
 
-	private record Part(String state, long jobs, @Nullable Job first) {
+	private record JobsInState(String state, long jobs, @Nullable Job first) {
 	}
 
 	private record Job(UUID id, String queue, String type, String state, Instant createdAt,

@@ -44,7 +44,7 @@ class ServletBodyConfigurationTests {
 						FilterRegistrationBean.class);
 				MockHttpServletRequest request = new MockHttpServletRequest();
 				request.setPathInfo(prefix + "/actuator/workhorse/dead-letters");
-				request.setContent(new byte[RequestBodies.MAX_BYTES + 1]);
+				request.setContent(new byte[RequestBodyValidator.MAX_BYTES + 1]);
 				MockHttpServletResponse response = new MockHttpServletResponse();
 				registration.getFilter().doFilter(request, response, new MockFilterChain());
 				assertThat(response.getStatus()).isEqualTo(413);

@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for events of several classes that reach one listener with the same key.
  */
-class EventKeysIntegrationTests {
+class EventIdempotencyKeysIntegrationTests {
 
 	@AutoClose
 	private static final TestDatabase database = TestJobStore.migratedDatabase();

@@ -4,7 +4,7 @@ import java.lang.StackWalker.StackFrame;
 import java.util.function.Predicate;
 
 import dev.workhorse.test.CallSites.Site;
-import dev.workhorse.test.Point.Kind;
+import dev.workhorse.test.ReachedCrashPoint.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,60 +12,60 @@ import org.jspecify.annotations.Nullable;
  * a crash point, and again at every later point, so a handler that catches the error gets
  * no further.
  */
-final class WatchedCall {
+final class CrashableHandlerCall {
 
-	private static final ThreadLocal<@Nullable WatchedCall> CURRENT = new ThreadLocal<>();
+	private static final ThreadLocal<@Nullable CrashableHandlerCall> CURRENT = new ThreadLocal<>();
 
 	private final String jobType;
 
-	private final String handler;
+	private final String handlerDescription;
 
-	private final CallSites sites;
+	private final CallSites callSites;
 
-	private final Predicate<Point> diesAt;
+	private final Predicate<ReachedCrashPoint> crashCondition;
 
 	private boolean committing;
 
-	private boolean dead;
+	private boolean crashed;
 
-	WatchedCall(String jobType, String handler, CallSites sites, Predicate<Point> diesAt) {
+	CrashableHandlerCall(String jobType, String handlerDescription, CallSites callSites, Predicate<ReachedCrashPoint> crashCondition) {
 		this.jobType = jobType;
-		this.handler = handler;
-		this.sites = sites;
-		this.diesAt = diesAt;
+		this.handlerDescription = handlerDescription;
+		this.callSites = callSites;
+		this.crashCondition = crashCondition;
 	}
 
-	static @Nullable WatchedCall current() {
+	static @Nullable CrashableHandlerCall current() {
 		return CURRENT.get();
 	}
 
 	static boolean isHandlerCallFrame(StackFrame frame) {
-		return frame.getDeclaringClass() == WatchedCall.class && frame.getMethodName().equals("survives");
+		return frame.getDeclaringClass() == CrashableHandlerCall.class && frame.getMethodName().equals("survives");
 	}
 
 	boolean survives(Runnable call) {
-		WatchedCall outer = CURRENT.get();
+		CrashableHandlerCall outer = CURRENT.get();
 		CURRENT.set(this);
 		try {
 			call.run();
 		}
 		catch (Crash ex) {
-			this.dead = true;
+			this.crashed = true;
 		}
 		finally {
 			CURRENT.set(outer);
 		}
-		return !this.dead;
+		return !this.crashed;
 	}
 
-	void reach(Kind kind, String event) {
-		reach(kind, event, this.sites.current());
+	void reachCrashPoint(Kind kind, String event) {
+		reachCrashPoint(kind, event, this.callSites.current());
 	}
 
-	private void reach(Kind kind, String event, Site site) {
-		requireAlive();
-		this.dead = this.diesAt.test(new Point(this.jobType, this.handler, kind, event, site.line()));
-		requireAlive();
+	private void reachCrashPoint(Kind kind, String event, Site site) {
+		throwIfCrashed();
+		this.crashed = this.crashCondition.test(new ReachedCrashPoint(this.jobType, this.handlerDescription, kind, event, site.line()));
+		throwIfCrashed();
 	}
 
 	/**
@@ -73,18 +73,18 @@ final class WatchedCall {
 	 * one after it.
 	 * @param what the name of the operation, such as "insert"
 	 */
-	@Nullable Object commit(String what, Work work) throws Throwable {
+	@Nullable Object commitBetweenCrashPoints(String what, JdbcCall work) throws Throwable {
 		if (this.committing) {
 			// This call is nested in another commit, which happens when one DataSource
 			// bean wraps another. The outer connection has already added the crash points
 			// for this commit.
 			return work.run();
 		}
-		Site site = this.sites.current();
+		Site site = this.callSites.current();
 		Kind kind = (site.workhorseCall() != null) ? Kind.INTERNAL : Kind.FIXED;
 		String name = (kind == Kind.INTERNAL && !what.equals("commit")) ? "a statement of " + site.workhorseCall()
 				: "the " + what;
-		reach(kind, "before " + name, site);
+		reachCrashPoint(kind, "before " + name, site);
 		Object result;
 		this.committing = true;
 		try {
@@ -93,16 +93,16 @@ final class WatchedCall {
 		finally {
 			this.committing = false;
 		}
-		reach(kind, "after " + name, site);
+		reachCrashPoint(kind, "after " + name, site);
 		return result;
 	}
 
-	boolean isDead() {
-		return this.dead;
+	boolean hasCrashed() {
+		return this.crashed;
 	}
 
-	void requireAlive() {
-		if (this.dead) {
+	void throwIfCrashed() {
+		if (this.crashed) {
 			throw new Crash();
 		}
 	}
@@ -110,7 +110,7 @@ final class WatchedCall {
 	/**
 	 * A JDBC call to run.
 	 */
-	interface Work {
+	interface JdbcCall {
 
 		@Nullable Object run() throws Throwable;
 

@@ -11,13 +11,13 @@ import java.util.List;
  * @param event what happens there, such as "after the insert"
  * @param line the application's line, as in " at Billing.java:21", or empty
  */
-record Point(String jobType, String handler, Kind kind, String event, String line) {
+record ReachedCrashPoint(String jobType, String handler, Kind kind, String event, String line) {
 
 	/**
 	 * Return a value that identifies this point across the runs of a test. Names that the
 	 * application chooses are left out, because they may contain generated ids.
 	 */
-	List<Object> identity() {
+	List<Object> identityAcrossRuns() {
 		return List.of(this.jobType, this.kind, (this.kind == Kind.NAMED) ? "" : this.event, this.line);
 	}
 

@@ -17,15 +17,15 @@ import org.springframework.jdbc.datasource.ConnectionProxy;
  * Wraps a connection that a handler has obtained in a crash test. Each commit gets crash
  * points, and after the crash the connection can only roll back.
  */
-final class WatchedConnection implements InvocationHandler {
+final class CrashableConnection implements InvocationHandler {
 
 	private static final Set<String> SQL_VERBS = Set.of("select", "insert", "update", "delete", "merge", "call");
 
 	private final Connection target;
 
-	private final WatchedCall call;
+	private final CrashableHandlerCall call;
 
-	private WatchedConnection(Connection target, WatchedCall call) {
+	private CrashableConnection(Connection target, CrashableHandlerCall call) {
 		this.target = target;
 		this.call = call;
 	}
@@ -34,16 +34,16 @@ final class WatchedConnection implements InvocationHandler {
 	 * Watch a connection if this thread runs a handler in a crash test.
 	 */
 	static Connection of(Connection target) {
-		WatchedCall call = WatchedCall.current();
+		CrashableHandlerCall call = CrashableHandlerCall.current();
 		if (call == null) {
 			return target;
 		}
 		Class<?> type = (target instanceof ConnectionProxy) ? ConnectionProxy.class : Connection.class;
-		return (Connection) proxy(type, new WatchedConnection(target, call));
+		return (Connection) proxy(type, new CrashableConnection(target, call));
 	}
 
 	private static Object proxy(Class<?> type, InvocationHandler handler) {
-		return Proxy.newProxyInstance(WatchedConnection.class.getClassLoader(), new Class<?>[] { type },
+		return Proxy.newProxyInstance(CrashableConnection.class.getClassLoader(), new Class<?>[] { type },
 				(proxy, method, arguments) -> switch (method.getName()) {
 					case "equals" -> proxy == arguments[0];
 					case "hashCode" -> System.identityHashCode(proxy);
@@ -53,11 +53,11 @@ final class WatchedConnection implements InvocationHandler {
 
 	@Override
 	public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
-		WatchedCall.Work work = () -> AopUtils.invokeJoinpointUsingReflection(this.target, method, arguments);
-		if (isWatched() && method.getName().equals("commit")) {
-			return this.call.commit("commit", work);
+		CrashableHandlerCall.JdbcCall work = () -> AopUtils.invokeJoinpointUsingReflection(this.target, method, arguments);
+		if (isInOriginalHandlerCall() && method.getName().equals("commit")) {
+			return this.call.commitBetweenCrashPoints("commit", work);
 		}
-		if (isWatched() && method.getName().equals("setAutoCommit") && this.call.isDead()
+		if (isInOriginalHandlerCall() && method.getName().equals("setAutoCommit") && this.call.hasCrashed()
 				&& !this.target.getAutoCommit()) {
 			// Roll back first, because turning auto-commit on would commit the work of
 			// the crashed handler.
@@ -65,29 +65,29 @@ final class WatchedConnection implements InvocationHandler {
 		}
 		Object result = work.run();
 		return (result instanceof Statement statement && Statement.class.isAssignableFrom(method.getReturnType()))
-				? proxy(method.getReturnType(), watch(statement, proxy, sqlVerbOrDefault(arguments, "statement")))
+				? proxy(method.getReturnType(), crashableStatementHandler(statement, proxy, sqlVerbOrDefault(arguments, "statement")))
 				: result;
 	}
 
-	private InvocationHandler watch(Statement statement, Object connection, String prepared) {
+	private InvocationHandler crashableStatementHandler(Statement statement, Object connection, String prepared) {
 		return (proxy, method, arguments) -> {
-			WatchedCall.Work work = () -> AopUtils.invokeJoinpointUsingReflection(statement, method, arguments);
+			CrashableHandlerCall.JdbcCall work = () -> AopUtils.invokeJoinpointUsingReflection(statement, method, arguments);
 			if (method.getName().equals("getConnection")) {
 				return connection;
 			}
-			if (!isWatched() || !method.getName().startsWith("execute")) {
+			if (!isInOriginalHandlerCall() || !method.getName().startsWith("execute")) {
 				return work.run();
 			}
-			this.call.requireAlive();
-			return (this.target.getAutoCommit()) ? this.call.commit(sqlVerbOrDefault(arguments, prepared), work)
+			this.call.throwIfCrashed();
+			return (this.target.getAutoCommit()) ? this.call.commitBetweenCrashPoints(sqlVerbOrDefault(arguments, prepared), work)
 					: work.run();
 		};
 	}
 
 	// Only uses within the original handler call are watched, because the application may
 	// keep the connection or hand it to another thread.
-	private boolean isWatched() {
-		return this.call.equals(WatchedCall.current());
+	private boolean isInOriginalHandlerCall() {
+		return this.call.equals(CrashableHandlerCall.current());
 	}
 
 	private static String sqlVerbOrDefault(Object[] arguments, String otherwise) {

@@ -17,7 +17,7 @@ import static org.mockito.Mockito.inOrder;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 
-class WatchedConnectionTests {
+class CrashableConnectionTests {
 
 	private final Connection target = mock();
 
@@ -25,7 +25,7 @@ class WatchedConnectionTests {
 
 	@Test
 	void commitThroughTwoDataSourcesHasItsPointsOnce() {
-		call(false, (connection) -> WatchedConnection.of(connection).commit());
+		call(false, (connection) -> CrashableConnection.of(connection).commit());
 		assertThat(this.points).containsExactly("before the commit", "after the commit");
 	}
 
@@ -57,9 +57,9 @@ class WatchedConnectionTests {
 	}
 
 	private void call(boolean dies, ThrowingConsumer<Connection> handler) {
-		WatchedCall call = new WatchedCall("job", "handler", new CallSites(getClass()),
+		CrashableHandlerCall call = new CrashableHandlerCall("job", "handler", new CallSites(getClass()),
 				(point) -> this.points.add(point.event()) && dies);
-		assertThat(call.survives(() -> handler.accept(WatchedConnection.of(this.target)))).isEqualTo(!dies);
+		assertThat(call.survives(() -> handler.accept(CrashableConnection.of(this.target)))).isEqualTo(!dies);
 	}
 
 }

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * Runs jobs for a {@link JobTester}, and reports where a real worker would have behaved
  * differently.
  */
-final class ManualRuns {
+final class ManualJobRunner {
 
 	private static final Logger logger = LoggerFactory.getLogger(JobTester.class);
 
@@ -30,7 +30,7 @@ final class ManualRuns {
 	 * The limit on job runs in one call. Reaching it suggests jobs that enqueue each
 	 * other forever.
 	 */
-	private static final int MAX_RUNS = 5_000;
+	private static final int MAX_RUNS_PER_CALL = 5_000;
 
 	private final Workhorse workhorse;
 
@@ -38,17 +38,17 @@ final class ManualRuns {
 
 	private final TestTransaction transaction;
 
-	private final QueueChecks queues;
+	private final QueueSettingsCheck queueSettingsCheck;
 
-	private final WorkerDifferenceReporter differences;
+	private final WorkerDifferenceReporter differenceReporter;
 
-	ManualRuns(Workhorse workhorse, TestJobStores stores, TestTransaction transaction, QueueChecks queues,
-			WorkerDifferenceReporter differences) {
+	ManualJobRunner(Workhorse workhorse, TestJobStores stores, TestTransaction transaction, QueueSettingsCheck queueSettingsCheck,
+			WorkerDifferenceReporter differenceReporter) {
 		this.workhorse = workhorse;
 		this.stores = stores;
 		this.transaction = transaction;
-		this.queues = queues;
-		this.differences = differences;
+		this.queueSettingsCheck = queueSettingsCheck;
+		this.differenceReporter = differenceReporter;
 	}
 
 	/**
@@ -56,13 +56,13 @@ final class ManualRuns {
 	 * active transaction. Call the other methods of this class only from inside the
 	 * callback.
 	 */
-	int asWorker(IntSupplier work) {
+	int runAsWorker(IntSupplier work) {
 		if (this.stores.hasWorkers()) {
 			throw new IllegalStateException(
 					"Worker threads run the jobs of this test; wait for them with awaitDone(), or "
 							+ "leave out @AutoConfigureWorkhorse(workers = true)");
 		}
-		return this.transaction.run(this.stores.inCurrent(this.workhorse, CrashRun.bind(work)));
+		return this.transaction.run(this.stores.bindToCurrentStore(this.workhorse, CrashRun.propagateTo(work)));
 	}
 
 	/**
@@ -75,17 +75,17 @@ final class ManualRuns {
 		while (true) {
 			JobRun run = this.workhorse.runNext().orElse(null);
 			if (run != null) {
-				this.queues.findDifference(run.jobId()).filter(reported::add).ifPresent(this.differences::report);
+				this.queueSettingsCheck.findDifferenceFromWorker(run.jobId()).filter(reported::add).ifPresent(this.differenceReporter::report);
 				warnOfUnreadSignals(run);
 				check.accept(run);
 				runs++;
-				if (runs >= MAX_RUNS) {
+				if (runs >= MAX_RUNS_PER_CALL) {
 					throw new IllegalStateException("Jobs are still due after %,d of them have run; the last one was %s"
 						.formatted(runs, details(run.jobId()).type()));
 				}
 			}
 			else if (this.stores.now().isBefore(end)) {
-				this.stores.current().moveClock(end);
+				this.stores.current().advanceClockToNextDue(end);
 			}
 			else {
 				warnOfUnhandledJobs();
@@ -116,7 +116,7 @@ final class ManualRuns {
 	JobRun run(UUID jobId) {
 		JobRun run = runNow(jobId);
 		warnOfUnreadSignals(run);
-		this.queues.findDifference(jobId).ifPresent(this.differences::report);
+		this.queueSettingsCheck.findDifferenceFromWorker(jobId).ifPresent(this.differenceReporter::report);
 		return run;
 	}
 
@@ -126,7 +126,7 @@ final class ManualRuns {
 	void callHandler(String type, @Nullable Object payload, Consumer<JobRun> check) {
 		UUID jobId = this.workhorse.queue().enqueue(type, payload, EnqueueOptions.withoutKey());
 		try {
-			if (!this.differences.strict()) {
+			if (!this.differenceReporter.failsOnDifference()) {
 				// Let the job see events that the test emitted earlier. The job exists
 				// only during this call, so the test has no chance to emit them later.
 				this.stores.current().makeEarlierEventsVisible(jobId);
@@ -136,13 +136,13 @@ final class ManualRuns {
 			check.accept(run);
 			boolean failed = run.error() != null && !(run.error() instanceof RetryLaterException);
 			if (!failed && details(jobId).finishedAt() == null) {
-				this.differences.report(
+				this.differenceReporter.report(
 						"The handler of '%s' stopped to sleep, wait or retry later, and the rest of it did not run; enqueue the job and call advance(duration)"
 							.formatted(type));
 			}
 		}
 		finally {
-			this.stores.current().forget(jobId);
+			this.stores.current().deleteJob(jobId);
 		}
 	}
 

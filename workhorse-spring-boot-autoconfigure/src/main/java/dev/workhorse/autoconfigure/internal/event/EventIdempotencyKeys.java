@@ -29,18 +29,18 @@ import org.springframework.util.function.SingletonSupplier;
  * listener's scope, where nodes of earlier releases look for it. An event of another
  * class then uses the key in a separate scope for that class.
  */
-final class EventKeys {
+final class EventIdempotencyKeys {
 
 	private final SingletonSupplier<Jobs> jobs;
 
 	private final SingletonSupplier<PayloadCodec> codec;
 
-	private final AnnotationValues values;
+	private final AnnotationValues annotationValues;
 
-	EventKeys(ObjectProvider<Jobs> jobs, ObjectProvider<PayloadCodec> codec, AnnotationValues values) {
+	EventIdempotencyKeys(ObjectProvider<Jobs> jobs, ObjectProvider<PayloadCodec> codec, AnnotationValues annotationValues) {
 		this.jobs = SingletonSupplier.of(() -> jobs.getObject());
 		this.codec = SingletonSupplier.of(() -> codec.getIfAvailable(Jackson2PayloadCodec::new));
-		this.values = values;
+		this.annotationValues = annotationValues;
 	}
 
 	void cacheRequiredBeans() {
@@ -54,12 +54,12 @@ final class EventKeys {
 	 * put the same key into the separate scope for this event class, use that scope
 	 * instead, because the key there expires later.
 	 */
-	EnqueueRequest request(DurableListener listener, Object event) {
+	EnqueueRequest initialRequest(DurableListener listener, Object event) {
 		String key = (listener.polymorphic()) ? PayloadType.of(event.getClass()).key(event) : null;
 		if (key != null) {
-			KeyExplanation.Holder keyOwner = this.jobs.obtain().explain(classScope(listener, event), key).holder();
+			KeyExplanation.Holder keyOwner = this.jobs.obtain().explain(keyScopeForClass(listener, event), key).holder();
 			if (keyOwner != null && keyOwner.live()) {
-				return inClassScope(listener, event);
+				return requestInClassScope(listener, event);
 			}
 		}
 		return new EnqueueRequest(listener.jobType(), event, EnqueueOptions.defaults().queue(listener.queue()));
@@ -72,18 +72,18 @@ final class EventKeys {
 	 * @return the request, or {@code null} if an earlier event of the same class already
 	 * has the key
 	 */
-	@Nullable EnqueueRequest afterConflict(DurableListener listener, Object event, EnqueueIdempotencyConflictException conflict) {
+	@Nullable EnqueueRequest requestAfterConflict(DurableListener listener, Object event, EnqueueIdempotencyConflictException conflict) {
 		if (!listener.polymorphic() || !conflict.scope().equals(listener.jobType())) {
 			return null;
 		}
 		boolean sameClass = this.jobs.obtain()
 			.find(conflict.existingJobId())
-			.filter((job) -> hasClassOf(event, job, listener))
+			.filter((job) -> storedEventHasSameClass(event, job, listener))
 			.isPresent();
-		return (sameClass) ? null : inClassScope(listener, event);
+		return (sameClass) ? null : requestInClassScope(listener, event);
 	}
 
-	private boolean hasClassOf(Object event, JobDetails job, DurableListener listener) {
+	private boolean storedEventHasSameClass(Object event, JobDetails job, DurableListener listener) {
 		try {
 			Object storedEvent = this.codec.obtain().read(job.payload(), listener.event().getType());
 			return storedEvent != null && storedEvent.getClass() == event.getClass();
@@ -95,15 +95,15 @@ final class EventKeys {
 		}
 	}
 
-	private EnqueueRequest inClassScope(DurableListener listener, Object event) {
+	private EnqueueRequest requestInClassScope(DurableListener listener, Object event) {
 		PayloadType type = PayloadType.of(event.getClass());
-		EnqueueKey key = new EnqueueKey(classScope(listener, event), Objects.requireNonNull(type.key(event)));
+		EnqueueKey key = new EnqueueKey(keyScopeForClass(listener, event), Objects.requireNonNull(type.key(event)));
 		return new EnqueueRequest(listener.jobType(), event,
-				EnqueueOptions.idempotency(new Idempotency(key, type.keyTtl(this.values::resolveJobType)))
+				EnqueueOptions.idempotency(new Idempotency(key, type.keyTtl(this.annotationValues::resolveJobTypeAttribute)))
 					.queue(listener.queue()));
 	}
 
-	private static String classScope(DurableListener listener, Object event) {
+	private static String keyScopeForClass(DurableListener listener, Object event) {
 		// Hash the job type and the event's class name, because together they may exceed
 		// the maximum length of a key's scope name.
 		String names = listener.jobType() + "/" + event.getClass().getName();
