@@ -74,8 +74,8 @@ public final class BoundsJvm {
 		assertThatIllegalArgumentException().isThrownBy(() -> this.client.conductor().emit("noted", ENDLESS))
 			.withMessageContaining("'payload' must be at most 1,048,576 bytes");
 		assertThatIllegalArgumentException().isThrownBy(() -> queue.enqueueAll(batch(1_000, LARGE)))
-			.withMessageContaining("batches of at most %,d bytes".formatted(HeapShare.CALL));
-		int fitting = HeapShare.CALL / MIB;
+			.withMessageContaining("batches of at most %,d bytes".formatted(HeapShare.MAX_API_CALL_BYTES));
+		int fitting = HeapShare.MAX_API_CALL_BYTES / MIB;
 		Counted counted = new Counted(new AtomicInteger());
 		assertThatIllegalArgumentException().isThrownBy(() -> queue.enqueueAll(batch(100, counted)));
 		assertThat(counted.writes()).hasValue(fitting + 1);
@@ -86,7 +86,7 @@ public final class BoundsJvm {
 
 	private void concurrentCalls() {
 		Queue queue = this.client.queue();
-		List<EnqueueRequest> batch = Collections.nCopies(HeapShare.CALL / MIB,
+		List<EnqueueRequest> batch = Collections.nCopies(HeapShare.MAX_API_CALL_BYTES / MIB,
 				new EnqueueRequest("stored", LARGE, EnqueueOptions.defaults()));
 		List<Runnable> calls = new ArrayList<>();
 		calls.addAll(Collections.nCopies(4, () -> queue.enqueueAll(batch)));
@@ -146,12 +146,12 @@ public final class BoundsJvm {
 				assertThat(value.equals(job.checkpoint("step-" + i, String.class, () -> value))).isTrue();
 			}
 			job.sleep("replay", Duration.ofMillis(1));
-			assertThat(job.awaitAll(Collections.nCopies(HeapShare.CHILD_RESULTS / MIB, "child"), String.class))
+			assertThat(job.awaitAll(Collections.nCopies(HeapShare.MAX_CHILD_RESULT_BYTES / MIB, "child"), String.class))
 				.isNotEmpty()
 				.allMatch(LARGE::equals);
 			assertThatIllegalArgumentException()
 				.isThrownBy(() -> job.awaitAll(Collections.nCopies(60, "child"), String.class))
-				.withMessageContaining("at most %,d bytes".formatted(HeapShare.CHILD_RESULTS));
+				.withMessageContaining("at most %,d bytes".formatted(HeapShare.MAX_CHILD_RESULT_BYTES));
 			assertThatIllegalArgumentException().isThrownBy(() -> job.progress(ENDLESS))
 				.withMessageContaining("'progress' must be at most");
 			return null;

@@ -53,7 +53,7 @@ public final class ListBoundsJvm {
 		String next = null;
 		do {
 			Page<SentSignal> page = this.client.workflows().sentSignals(job, next, 1_000);
-			assertThat(page.items().size()).isLessThanOrEqualTo(HeapShare.PAGE / 65_000 + 1);
+			assertThat(page.items().size()).isLessThanOrEqualTo(HeapShare.MAX_PAGE_BYTES / 65_000 + 1);
 			page.items().forEach((signal) -> senders.add(signal.by()));
 			next = page.next();
 		}
@@ -81,7 +81,7 @@ public final class ListBoundsJvm {
 	private void groups() {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> this.client.workflows().enqueueGroup(CALLBACK, rows(100_000, 650)))
-			.withMessageContaining("at most %,d bytes of payloads on this heap".formatted(HeapShare.GROUP_IN_HEAP));
+			.withMessageContaining("at most %,d bytes of payloads on this heap".formatted(HeapShare.MAX_GROUP_HEAP_BYTES));
 		UUID fitting = this.client.workflows().enqueueGroup(CALLBACK, rows(1_000, 40_000)).jobId();
 		assertThat(this.client.workflows().progress(fitting).total()).isEqualTo(1_000);
 	}

@@ -52,7 +52,7 @@ public final class Children {
 	 * attempt has lost its lease
 	 */
 	public @Nullable UUID start(Child child) {
-		List<Decision> decisions = CallMemory.within(() -> acceptChild(child));
+		List<Decision> decisions = CallMemory.runWithSharedBudget(() -> acceptChild(child));
 		return (decisions.isEmpty()) ? null : decisions.get(0).jobId();
 	}
 

@@ -25,12 +25,12 @@ final class GroupSize {
 		this.memberCount++;
 		this.bytes += BoundedJson.utf8Length(payload);
 		this.heapBytes += (long) payload.length() * ((isLatin1(payload)) ? 1 : 2);
-		if (this.bytes > HeapShare.GROUP) {
-			throw tooLarge("%,d bytes of payloads".formatted(HeapShare.GROUP), this.bytes);
+		if (this.bytes > HeapShare.MAX_GROUP_PAYLOAD_BYTES) {
+			throw tooLarge("%,d bytes of payloads".formatted(HeapShare.MAX_GROUP_PAYLOAD_BYTES), this.bytes);
 		}
-		if (this.heapBytes > HeapShare.GROUP_IN_HEAP) {
+		if (this.heapBytes > HeapShare.MAX_GROUP_HEAP_BYTES) {
 			throw tooLarge("%,d bytes of payloads on this heap, where a payload with a character outside Latin-1 "
-				.formatted(HeapShare.GROUP_IN_HEAP) + "takes two bytes for each character", this.heapBytes);
+				.formatted(HeapShare.MAX_GROUP_HEAP_BYTES) + "takes two bytes for each character", this.heapBytes);
 		}
 	}
 
@@ -41,7 +41,7 @@ final class GroupSize {
 	 * before the size limit is reached.
 	 */
 	boolean shouldCheckRemainingPayloads() {
-		return !this.remainingPayloadsChecked && this.heapBytes - this.bytes > HeapShare.GROUP_IN_HEAP / 8;
+		return !this.remainingPayloadsChecked && this.heapBytes - this.bytes > HeapShare.MAX_GROUP_HEAP_BYTES / 8;
 	}
 
 	/**

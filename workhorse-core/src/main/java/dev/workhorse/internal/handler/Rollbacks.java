@@ -15,7 +15,7 @@ public final class Rollbacks {
 	/**
 	 * The SQLSTATE that PostgreSQL raises only for a statement in an aborted transaction.
 	 */
-	private static final String IN_FAILED_TRANSACTION = "25P02";
+	private static final String ABORTED_TRANSACTION_SQL_STATE = "25P02";
 
 	private Rollbacks() {
 	}
@@ -23,7 +23,7 @@ public final class Rollbacks {
 	/**
 	 * Explain the rollback of a handler that has caught a database error.
 	 */
-	public static UnexpectedRollbackException afterFailedStatement(Object handler) {
+	public static UnexpectedRollbackException exceptionForIgnoredSqlFailure(Object handler) {
 		return new UnexpectedRollbackException(handler + " went on after a failed SQL statement, so PostgreSQL rolls "
 				+ "back all its work. Let the exception reach Workhorse, avoid it with \"on conflict do nothing\", or "
 				+ "run the statement in a REQUIRES_NEW transaction");
@@ -35,7 +35,7 @@ public final class Rollbacks {
 	public static boolean isCausedByAbortedTransaction(Throwable error) {
 		return Causes.of(error)
 			.stream()
-			.anyMatch((cause) -> cause instanceof SQLException sql && IN_FAILED_TRANSACTION.equals(sql.getSQLState()));
+			.anyMatch((cause) -> cause instanceof SQLException sql && ABORTED_TRANSACTION_SQL_STATE.equals(sql.getSQLState()));
 	}
 
 	/**

@@ -23,37 +23,37 @@ final class ErrorCounts {
 
 	private static final String OTHER_ERRORS_KEY = "";
 
-	private final Map<String, Long> counts = new HashMap<>();
+	private final Map<String, Long> countsByError = new HashMap<>();
 
 	void count(String error) {
-		boolean fits = this.counts.size() < MAX_ERROR_NAMES || this.counts.containsKey(error);
-		this.counts.merge((fits) ? error : OTHER_ERRORS_KEY, 1L, Long::sum);
+		boolean fits = this.countsByError.size() < MAX_ERROR_NAMES || this.countsByError.containsKey(error);
+		this.countsByError.merge((fits) ? error : OTHER_ERRORS_KEY, 1L, Long::sum);
 	}
 
 	void add(ErrorCounts other) {
-		other.counts.forEach((error, times) -> this.counts.merge(error, times, Long::sum));
+		other.countsByError.forEach((error, times) -> this.countsByError.merge(error, times, Long::sum));
 	}
 
 	void addStored(@Nullable String json) {
 		if (json != null) {
 			JsonText.read(json)
 				.properties()
-				.forEach((error) -> this.counts.merge(error.getKey(), error.getValue().asLong(), Long::sum));
+				.forEach((error) -> this.countsByError.merge(error.getKey(), error.getValue().asLong(), Long::sum));
 		}
 	}
 
 	@Nullable String toJson() {
-		if (this.counts.isEmpty()) {
+		if (this.countsByError.isEmpty()) {
 			return null;
 		}
 		ObjectNode json = JsonNodeFactory.instance.objectNode();
-		this.counts.forEach(json::put);
+		this.countsByError.forEach(json::put);
 		return json.toString();
 	}
 
 	Map<String, Long> mostFrequent() {
 		Map<String, Long> frequent = new LinkedHashMap<>();
-		this.counts.entrySet()
+		this.countsByError.entrySet()
 			.stream()
 			.filter((error) -> !error.getKey().equals(OTHER_ERRORS_KEY))
 			.sorted(Map.Entry.<String, Long>comparingByValue().reversed().thenComparing(Map.Entry.comparingByKey()))
@@ -62,12 +62,12 @@ final class ErrorCounts {
 		return Collections.unmodifiableMap(frequent);
 	}
 
-	long others() {
-		return total(this.counts) - total(mostFrequent());
+	long otherErrorCount() {
+		return total(this.countsByError) - total(mostFrequent());
 	}
 
-	private static long total(Map<String, Long> counts) {
-		return counts.values().stream().mapToLong(Long::longValue).sum();
+	private static long total(Map<String, Long> countsByError) {
+		return countsByError.values().stream().mapToLong(Long::longValue).sum();
 	}
 
 }

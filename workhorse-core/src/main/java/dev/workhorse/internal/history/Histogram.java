@@ -36,7 +36,7 @@ final class Histogram {
 		return histogram;
 	}
 
-	String digits() {
+	String toDigitString() {
 		StringBuilder digits = new StringBuilder("0");
 		for (int bucket = this.counts.length - 1; bucket >= 0; bucket--) {
 			String count = Long.toString(this.counts[bucket]);

@@ -28,18 +28,18 @@ public final class HistoryCounter implements AttemptFailureListener {
 	static final String OTHER_TYPES_KEY = "";
 
 	/** A tally is read and changed only under the map's lock for its type. */
-	private final Map<String, Tally> tallies = new ConcurrentHashMap<>();
+	private final Map<String, Tally> talliesByType = new ConcurrentHashMap<>();
 
-	private final Set<String> namedTypes = ConcurrentHashMap.newKeySet();
+	private final Set<String> typesCountedByName = ConcurrentHashMap.newKeySet();
 
 	@Override
 	public void onEnqueue(EnqueueDecided decided) {
 		RequestEffect effect = RequestEffect.of(decided.outcome().label());
 		if (effect == RequestEffect.ACCEPTED) {
-			count(decided.type(), (tally) -> tally.accepted++);
+			count(decided.type(), (tally) -> tally.acceptedRequests++);
 		}
 		else if (effect == RequestEffect.REPEATED) {
-			count(decided.type(), (tally) -> tally.repeated++);
+			count(decided.type(), (tally) -> tally.repeatedRequests++);
 		}
 	}
 
@@ -50,7 +50,7 @@ public final class HistoryCounter implements AttemptFailureListener {
 
 	@Override
 	public void onAttemptStart(AttemptStarted started) {
-		count(started.type(), (tally) -> tally.waits.add(started.waited()));
+		count(started.type(), (tally) -> tally.waitDurations.add(started.waited()));
 	}
 
 	@Override
@@ -60,10 +60,10 @@ public final class HistoryCounter implements AttemptFailureListener {
 		boolean ran = !ended.duration().isZero();
 		count(ended.type(), (tally) -> {
 			if (ran) {
-				tally.runs.add(ended.duration());
+				tally.runDurations.add(ended.duration());
 			}
 			if (outcome == AttemptOutcome.SUCCEEDED || outcome == AttemptOutcome.SUSPENDED) {
-				tally.longestMillis = Math.max(Objects.requireNonNullElse(tally.longestMillis, 0L),
+				tally.longestRunMillis = Math.max(Objects.requireNonNullElse(tally.longestRunMillis, 0L),
 						ended.duration().toMillis());
 			}
 			if (outcome == AttemptOutcome.SUCCEEDED) {
@@ -103,7 +103,7 @@ public final class HistoryCounter implements AttemptFailureListener {
 	}
 
 	private void count(String type, Consumer<Tally> change) {
-		this.tallies.compute(keyForType(type), (name, found) -> {
+		this.talliesByType.compute(keyForType(type), (name, found) -> {
 			Tally tally = (found != null) ? found : new Tally();
 			change.accept(tally);
 			return tally;
@@ -111,13 +111,13 @@ public final class HistoryCounter implements AttemptFailureListener {
 	}
 
 	private String keyForType(String type) {
-		if (this.namedTypes.contains(type)) {
+		if (this.typesCountedByName.contains(type)) {
 			return type;
 		}
-		if (this.namedTypes.size() >= MAX_TYPES) {
+		if (this.typesCountedByName.size() >= MAX_TYPES) {
 			return OTHER_TYPES_KEY;
 		}
-		this.namedTypes.add(type);
+		this.typesCountedByName.add(type);
 		return type;
 	}
 
@@ -125,16 +125,16 @@ public final class HistoryCounter implements AttemptFailureListener {
 	 * Forget the types seen so far, so that new types can be counted by name again.
 	 */
 	void forgetTypes() {
-		this.namedTypes.clear();
+		this.typesCountedByName.clear();
 	}
 
 	/**
 	 * Return the counts and begin again at zero.
 	 */
-	Map<String, Tally> take() {
+	Map<String, Tally> drainTallies() {
 		Map<String, Tally> taken = new HashMap<>();
-		for (String type : Set.copyOf(this.tallies.keySet())) {
-			Tally tally = this.tallies.remove(type);
+		for (String type : Set.copyOf(this.talliesByType.keySet())) {
+			Tally tally = this.talliesByType.remove(type);
 			if (tally != null) {
 				taken.put(type, tally);
 			}
@@ -145,10 +145,10 @@ public final class HistoryCounter implements AttemptFailureListener {
 	/**
 	 * Return a copy of the counts.
 	 */
-	Map<String, Tally> peek() {
+	Map<String, Tally> copyTallies() {
 		Map<String, Tally> copies = new HashMap<>();
-		for (String type : this.tallies.keySet()) {
-			this.tallies.computeIfPresent(type, (name, tally) -> {
+		for (String type : this.talliesByType.keySet()) {
+			this.talliesByType.computeIfPresent(type, (name, tally) -> {
 				copies.computeIfAbsent(name, (same) -> new Tally()).add(tally);
 				return tally;
 			});

@@ -43,7 +43,7 @@ public final class HistoryWriter {
 	 */
 	public synchronized void store() {
 		storePendingTallies();
-		this.unstoredTallies = this.counter.take();
+		this.unstoredTallies = this.counter.drainTallies();
 		this.talliesTakenAt = NodeClock.nanos();
 		if (this.talliesTakenAt - this.typeNamesResetAt >= HOUR_NANOS) {
 			this.typeNamesResetAt = this.talliesTakenAt;
@@ -67,9 +67,9 @@ public final class HistoryWriter {
 					.addValue("failed", SqlArrays.of("bigint", tallies, Tally::failed))
 					.addValue("failed_attempts", SqlArrays.of("bigint", tallies, Tally::failedAttempts))
 					.addValue("postponements", SqlArrays.of("bigint", tallies, Tally::postponements))
-					.addValue("longest_ms", SqlArrays.of("bigint", tallies, (tally) -> tally.longestMillis))
-					.addValue("waits", SqlArrays.of("text", tallies, (tally) -> tally.waits.digits()))
-					.addValue("runs", SqlArrays.of("text", tallies, (tally) -> tally.runs.digits()))
+					.addValue("longest_ms", SqlArrays.of("bigint", tallies, (tally) -> tally.longestRunMillis))
+					.addValue("waits", SqlArrays.of("text", tallies, (tally) -> tally.waitDurations.toDigitString()))
+					.addValue("runs", SqlArrays.of("text", tallies, (tally) -> tally.runDurations.toDigitString()))
 					.addValue("errors",
 							DisplayText.array(tallies.stream().map((tally) -> tally.errors.toJson()).toList())));
 		this.unstoredTallies = Map.of();

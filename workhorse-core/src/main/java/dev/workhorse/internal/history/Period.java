@@ -39,7 +39,7 @@ record Period(Instant from, Instant until, Duration step) {
 		return (time.isAfter(max)) ? max : time;
 	}
 
-	int steps() {
+	int stepCount() {
 		return (int) Duration.between(this.from, this.until).dividedBy(this.step);
 	}
 

@@ -28,15 +28,15 @@ final class BatchSize {
 		this.characters += payload.length();
 		// Skip counting UTF-8 bytes while even the worst case is within the limit. A
 		// single payload is always allowed.
-		if (this.characters * MAX_BYTES_PER_CHAR <= HeapShare.CALL || this.payloads.size() == 1) {
+		if (this.characters * MAX_BYTES_PER_CHAR <= HeapShare.MAX_API_CALL_BYTES || this.payloads.size() == 1) {
 			return;
 		}
 		while (this.measuredPayloads < this.payloads.size()) {
 			this.bytes += BoundedJson.utf8Length(this.payloads.get(this.measuredPayloads++));
 		}
-		if (this.bytes > HeapShare.CALL) {
+		if (this.bytes > HeapShare.MAX_API_CALL_BYTES) {
 			throw new InvalidRequestException("requests",
-					"split into batches of at most %,d bytes of payloads on this heap".formatted(HeapShare.CALL),
+					"split into batches of at most %,d bytes of payloads on this heap".formatted(HeapShare.MAX_API_CALL_BYTES),
 					"%,d bytes in the first %,d".formatted(this.bytes, this.measuredPayloads));
 		}
 	}

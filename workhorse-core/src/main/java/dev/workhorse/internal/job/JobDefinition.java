@@ -41,7 +41,7 @@ public record JobDefinition(String queue, String type, String payload, int prior
 	 * @param runAt the time
 	 * @return the definition
 	 */
-	public JobDefinition at(Instant runAt) {
+	public JobDefinition withRunAt(Instant runAt) {
 		return new JobDefinition(this.queue, this.type, this.payload, this.priority, this.concurrencyKey, runAt,
 				this.tags, this.options);
 	}
@@ -51,7 +51,7 @@ public record JobDefinition(String queue, String type, String payload, int prior
 				this.tags, this.options);
 	}
 
-	public JobDefinition with(RunOptions options) {
+	public JobDefinition withOptions(RunOptions options) {
 		return new JobDefinition(this.queue, this.type, this.payload, this.priority, this.concurrencyKey, this.runAt,
 				this.tags, options);
 	}

@@ -17,7 +17,7 @@ public final class SetDigest {
 
 	private final MessageDigest sha256 = sha256();
 
-	private final List<byte[]> elements = new ArrayList<>();
+	private final List<byte[]> elementHashes = new ArrayList<>();
 
 	static String of(Collection<?> elements) {
 		SetDigest digest = new SetDigest();
@@ -26,12 +26,12 @@ public final class SetDigest {
 	}
 
 	public void add(String element) {
-		this.elements.add(this.sha256.digest(element.getBytes(StandardCharsets.UTF_8)));
+		this.elementHashes.add(this.sha256.digest(element.getBytes(StandardCharsets.UTF_8)));
 	}
 
 	public String finish() {
-		this.elements.sort(Arrays::compareUnsigned);
-		this.elements.forEach(this.sha256::update);
+		this.elementHashes.sort(Arrays::compareUnsigned);
+		this.elementHashes.forEach(this.sha256::update);
 		return HexFormat.of().formatHex(this.sha256.digest());
 	}
 

@@ -45,7 +45,7 @@ final class AtRiskFields {
 	 * The fields that may be lost in a JSON round trip, and that have not yet been seen
 	 * with two different values.
 	 */
-	private final Set<Field> watched = ConcurrentHashMap.newKeySet();
+	private final Set<Field> watchedFields = ConcurrentHashMap.newKeySet();
 
 	private final Map<Field, Integer> firstValueHashes = new ConcurrentHashMap<>();
 
@@ -57,13 +57,13 @@ final class AtRiskFields {
 	AtRiskFields(Object first) {
 		Set<Class<?>> explored = new HashSet<>();
 		Map<Field, Set<Class<?>>> classesByField = new HashMap<>();
-		new Walk((state) -> true, (parentField, owner, state, value) -> {
+		new FieldWalker((state) -> true, (parentField, owner, state, value) -> {
 			collectReachableClasses(owner, explored, classesByField);
 			if (parentField != null) {
 				classesByField.computeIfAbsent(parentField, (key) -> new HashSet<>()).add(owner);
 			}
 		}).visit(null, first);
-		boolean grown = !this.watched.isEmpty();
+		boolean grown = !this.watchedFields.isEmpty();
 		while (grown) {
 			grown = this.fieldsLeadingToAtRiskFields.addAll(classesByField.keySet()
 				.stream()
@@ -81,7 +81,7 @@ final class AtRiskFields {
 		}
 		for (StateField state : StateField.of(type)) {
 			if (state.atRisk()) {
-				this.watched.add(state.field());
+				this.watchedFields.add(state.field());
 			}
 			Set<Class<?>> declared = new HashSet<>();
 			collectClassesOfType(ResolvableType.forField(state.field(), type), 0, declared);
@@ -112,11 +112,11 @@ final class AtRiskFields {
 	}
 
 	private boolean shouldTraverse(StateField state) {
-		return this.watched.contains(state.field()) || this.fieldsLeadingToAtRiskFields.contains(state.field());
+		return this.watchedFields.contains(state.field()) || this.fieldsLeadingToAtRiskFields.contains(state.field());
 	}
 
 	boolean hasNoFieldsLeftToWatch() {
-		return this.watched.isEmpty();
+		return this.watchedFields.isEmpty();
 	}
 
 	/**
@@ -125,38 +125,38 @@ final class AtRiskFields {
 	 */
 	boolean hasUnseenFieldValue(Object root) {
 		AtomicBoolean seen = new AtomicBoolean();
-		new Walk(this::shouldTraverse, (parentField, owner, state, value) -> {
-			if (this.watched.contains(state.field()) && isNew(state, value)) {
+		new FieldWalker(this::shouldTraverse, (parentField, owner, state, value) -> {
+			if (this.watchedFields.contains(state.field()) && recordValueIfUnseen(state, value)) {
 				seen.set(true);
 			}
 		}).visit(null, root);
 		return seen.get();
 	}
 
-	private boolean isNew(StateField state, @Nullable Object value) {
+	private boolean recordValueIfUnseen(StateField state, @Nullable Object value) {
 		// Keep only a hash of the value, because values may be secret.
-		int current = (state.isComparable()) ? Objects.hashCode(value)
+		int current = (state.hasReliableEquals()) ? Objects.hashCode(value)
 				: Boolean.hashCode(LostProperties.isUnset(value));
 		Integer first = this.firstValueHashes.get(state.field());
 		if (first == null) {
 			this.firstValueHashes.putIfAbsent(state.field(), current);
 			return true;
 		}
-		return first != current && this.watched.remove(state.field());
+		return first != current && this.watchedFields.remove(state.field());
 	}
 
 	/**
 	 * Traverses an object graph and visits the fields of a limited number of objects.
 	 */
-	private static final class Walk {
+	private static final class FieldWalker {
 
 		private final Predicate<StateField> followed;
 
-		private final Visitor visitor;
+		private final FieldVisitor visitor;
 
-		private int remaining = LostProperties.MAX_OBJECTS;
+		private int remaining = LostProperties.MAX_VISITED_OBJECTS;
 
-		Walk(Predicate<StateField> followed, Visitor visitor) {
+		FieldWalker(Predicate<StateField> followed, FieldVisitor visitor) {
 			this.followed = followed;
 			this.visitor = visitor;
 		}
@@ -166,7 +166,7 @@ final class AtRiskFields {
 				return;
 			}
 			Iterator<?> elements = elements(value).iterator();
-			for (int i = 0; i < LostProperties.MAX_OBJECTS && this.remaining > 0 && elements.hasNext(); i++) {
+			for (int i = 0; i < LostProperties.MAX_VISITED_OBJECTS && this.remaining > 0 && elements.hasNext(); i++) {
 				visit(parentField, elements.next());
 			}
 			for (StateField state : StateField.of(value.getClass())) {
@@ -194,7 +194,7 @@ final class AtRiskFields {
 	}
 
 	@FunctionalInterface
-	private interface Visitor {
+	private interface FieldVisitor {
 
 		/**
 		 * Visit a field of an object.

@@ -22,16 +22,16 @@ public final class BoundedJson extends Writer {
 	 * How far the text may exceed its limit before the serialization is aborted. Within
 	 * this margin, the error message can state the exact size.
 	 */
-	private static final int OVERFLOW_MARGIN = 1024 * 1024;
+	private static final int OVERFLOW_MARGIN_CHARACTERS = 1024 * 1024;
 
 	private final List<String> pieces = new ArrayList<>(1);
 
-	private long remaining;
+	private long remainingCharacters;
 
 	private @Nullable TransientDataAccessResourceException memoryFailure;
 
 	private BoundedJson(int maxBytes) {
-		this.remaining = (long) maxBytes + OVERFLOW_MARGIN;
+		this.remainingCharacters = (long) maxBytes + OVERFLOW_MARGIN_CHARACTERS;
 	}
 
 	public static String of(PayloadCodec codec, String field, @Nullable Object value, int maxBytes) {
@@ -71,27 +71,27 @@ public final class BoundedJson extends Writer {
 		if (this.memoryFailure != null) {
 			throw this.memoryFailure;
 		}
-		if (this.remaining < 0) {
+		if (this.remainingCharacters < 0) {
 			throw new InvalidRequestException(field, "at most %,d bytes of JSON".formatted(maxBytes),
-					"more than %,d bytes".formatted((long) maxBytes + OVERFLOW_MARGIN));
+					"more than %,d bytes".formatted((long) maxBytes + OVERFLOW_MARGIN_CHARACTERS));
 		}
 	}
 
 	@Override
 	public void write(char[] text, int offset, int length) throws IOException {
-		reserve(length);
+		reserveCharacters(length);
 		this.pieces.add(new String(text, offset, length));
 	}
 
 	@Override
 	public void write(String text, int offset, int length) throws IOException {
-		reserve(length);
+		reserveCharacters(length);
 		this.pieces.add(text.substring(offset, offset + length));
 	}
 
-	private void reserve(int length) throws IOException {
-		this.remaining -= length;
-		if (this.remaining < 0) {
+	private void reserveCharacters(int length) throws IOException {
+		this.remainingCharacters -= length;
+		if (this.remainingCharacters < 0) {
 			throw new IOException("The JSON is too long");
 		}
 		try {

@@ -27,30 +27,30 @@ public final class CallMemory {
 	 */
 	private static final int MAX_UNRESERVED_CHARACTERS = 64 * 1024;
 
-	private static final CallMemory SHARED = new CallMemory(HeapShare.CONCURRENT_CALLS, Duration.ofSeconds(2),
+	private static final CallMemory SHARED = new CallMemory(HeapShare.MAX_CONCURRENT_CALL_CHARACTERS, Duration.ofSeconds(2),
 			Duration.ofSeconds(30));
 
 	private static final ThreadLocal<@Nullable Call> CURRENT_CALL = new ThreadLocal<>();
 
 	private final ReentrantLock lock = new ReentrantLock(true);
 
-	private final Condition released = this.lock.newCondition();
+	private final Condition memoryReleased = this.lock.newCondition();
 
-	private final int budget;
+	private final int budgetCharacters;
 
-	private final Duration stalledAfter;
+	private final Duration waitBeforeOverdraft;
 
 	private final Duration maxWait;
 
-	private long used;
+	private long reservedCharacters;
 
 	private @Nullable Call callOverBudget;
 
-	private long overBudgetSince;
+	private long overBudgetSinceNanos;
 
-	CallMemory(int budget, Duration stalledAfter, Duration maxWait) {
-		this.budget = budget;
-		this.stalledAfter = stalledAfter;
+	CallMemory(int budgetCharacters, Duration waitBeforeOverdraft, Duration maxWait) {
+		this.budgetCharacters = budgetCharacters;
+		this.waitBeforeOverdraft = waitBeforeOverdraft;
 		this.maxWait = maxWait;
 	}
 
@@ -58,7 +58,7 @@ public final class CallMemory {
 	 * Run a call, and charge the JSON that it writes to the shared budget until it
 	 * returns.
 	 */
-	public static <T> T within(Supplier<T> work) {
+	public static <T> T runWithSharedBudget(Supplier<T> work) {
 		return SHARED.run(work);
 	}
 
@@ -96,26 +96,26 @@ public final class CallMemory {
 		this.lock.lock();
 		try {
 			long deadline = System.nanoTime() + this.maxWait.toNanos();
-			boolean mayOverdraw = call.written <= this.budget / 3
+			boolean mayOverdraw = call.written <= this.budgetCharacters / 3
 					&& TransactionSynchronizationManager.isActualTransactionActive();
 			while (this.callOverBudget != call) {
-				if (this.used + characters <= this.budget) {
-					this.used += characters;
+				if (this.reservedCharacters + characters <= this.budgetCharacters) {
+					this.reservedCharacters += characters;
 					call.reserved += characters;
 					return;
 				}
 				long now = System.nanoTime();
-				long untilStalled = (mayOverdraw) ? this.stalledAfter.toNanos() - (now - this.overBudgetSince)
+				long untilStalled = (mayOverdraw) ? this.waitBeforeOverdraft.toNanos() - (now - this.overBudgetSinceNanos)
 						: Long.MAX_VALUE;
 				if (this.callOverBudget == null) {
 					this.callOverBudget = call;
-					this.overBudgetSince = now;
+					this.overBudgetSinceNanos = now;
 				}
 				else if (untilStalled <= 0) {
 					return;
 				}
 				else if (deadline - now > 0) {
-					this.released.awaitNanos(Math.min(deadline - now, untilStalled));
+					this.memoryReleased.awaitNanos(Math.min(deadline - now, untilStalled));
 				}
 				else {
 					// Give up, because the call that is over budget may be waiting for
@@ -123,7 +123,7 @@ public final class CallMemory {
 					throw new TransientDataAccessResourceException(
 							("Waited %d s for other calls that hold more than %,d "
 									+ "characters of payloads; try again, send smaller batches, or raise the max heap")
-								.formatted(this.maxWait.toSeconds(), this.budget));
+								.formatted(this.maxWait.toSeconds(), this.budgetCharacters));
 				}
 			}
 		}
@@ -139,11 +139,11 @@ public final class CallMemory {
 	private void release(Call call) {
 		this.lock.lock();
 		try {
-			this.used -= call.reserved;
+			this.reservedCharacters -= call.reserved;
 			if (this.callOverBudget == call) {
 				this.callOverBudget = null;
 			}
-			this.released.signalAll();
+			this.memoryReleased.signalAll();
 		}
 		finally {
 			this.lock.unlock();

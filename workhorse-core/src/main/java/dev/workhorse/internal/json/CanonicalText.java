@@ -46,7 +46,7 @@ final class CanonicalText {
 		switch (token) {
 			case START_OBJECT -> writeObject();
 			case START_ARRAY -> writeArray();
-			case VALUE_STRING -> quote(this.tokens.characters());
+			case VALUE_STRING -> writeQuotedString(this.tokens.characters());
 			case VALUE_NUMBER_INT -> writeInteger(this.tokens.characters());
 			case VALUE_NUMBER_FLOAT -> this.text.append(canonicalNumber(new BigDecimal(this.tokens.text())));
 			default -> this.text.append(token.asString());
@@ -58,9 +58,9 @@ final class CanonicalText {
 		List<Member> members = new ArrayList<>();
 		while (this.tokens.next() == JsonToken.FIELD_NAME) {
 			String name = this.tokens.text();
-			Piece first = this.text.cut();
+			Piece first = this.text.startNewPiece();
 			this.text.append(',');
-			quote(this.tokens.characters());
+			writeQuotedString(this.tokens.characters());
 			this.text.append(':');
 			write(this.tokens.next());
 			members.add(new Member(name, first, this.text.current()));
@@ -69,7 +69,7 @@ final class CanonicalText {
 			this.text.append("{}");
 			return;
 		}
-		Piece after = this.text.cut();
+		Piece after = this.text.startNewPiece();
 		this.text.append('}');
 		chainByName(before, members).continueWith(after);
 		this.text.replaceCharacterAfter(before, '{');
@@ -137,7 +137,7 @@ final class CanonicalText {
 	/**
 	 * Write a string with the fewest escapes: quote, backslash and control characters.
 	 */
-	private void quote(CharBuffer value) {
+	private void writeQuotedString(CharBuffer value) {
 		char[] characters = value.array();
 		int written = value.position();
 		int end = value.limit();

@@ -25,23 +25,23 @@ final class ChainedText {
 	}
 
 	void append(char character) {
-		reserve(1);
+		ensureRoomFor(1);
 		this.characters[this.length++] = character;
 	}
 
 	void append(char[] source, int start, int end) {
-		reserve(end - start);
+		ensureRoomFor(end - start);
 		System.arraycopy(source, start, this.characters, this.length, end - start);
 		this.length += end - start;
 	}
 
 	void append(String source) {
-		reserve(source.length());
+		ensureRoomFor(source.length());
 		source.getChars(0, source.length(), this.characters, this.length);
 		this.length += source.length();
 	}
 
-	private void reserve(int count) {
+	private void ensureRoomFor(int count) {
 		if (this.length + count > this.characters.length) {
 			this.characters = Arrays.copyOf(this.characters, this.length + this.length / 2 + count);
 		}
@@ -59,7 +59,7 @@ final class ChainedText {
 	 * the chain.
 	 * @return the next piece
 	 */
-	Piece cut() {
+	Piece startNewPiece() {
 		this.current.end = this.length;
 		this.current = new Piece(this.length);
 		return this.current;

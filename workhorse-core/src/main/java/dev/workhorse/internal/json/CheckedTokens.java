@@ -41,11 +41,11 @@ final class CheckedTokens implements AutoCloseable {
 	 */
 	private static final int MAX_NUMBER_LENGTH = MAX_DIGITS + 20;
 
-	private final String field;
+	private final String fieldNameInErrors;
 
 	private final JsonParser parser;
 
-	private final boolean unpairedSurrogate;
+	private final boolean hasUnpairedSurrogate;
 
 	/**
 	 * Whether strings must be inspected, because the JSON may contain NUL or an unpaired
@@ -59,17 +59,17 @@ final class CheckedTokens implements AutoCloseable {
 	 * The size of the JSON as {@code jsonb} returns it, with numbers expanded to plain
 	 * notation.
 	 */
-	private long bytes;
+	private long jsonbSizeBytes;
 
-	CheckedTokens(String field, String json, int maxBytes) throws IOException {
-		this.field = field;
+	CheckedTokens(String fieldNameInErrors, String json, int maxBytes) throws IOException {
+		this.fieldNameInErrors = fieldNameInErrors;
 		this.maxBytes = maxBytes;
-		this.bytes = BoundedJson.utf8Length(json);
+		this.jsonbSizeBytes = BoundedJson.utf8Length(json);
 		checkSize();
 		this.parser = FACTORY.createParser(json);
-		boolean ascii = this.bytes == json.length();
-		this.unpairedSurrogate = !ascii && Bounds.unpairedSurrogate(json) >= 0;
-		this.mayHaveInvalidCharacters = this.unpairedSurrogate || json.contains("\\u");
+		boolean ascii = this.jsonbSizeBytes == json.length();
+		this.hasUnpairedSurrogate = !ascii && Bounds.unpairedSurrogate(json) >= 0;
+		this.mayHaveInvalidCharacters = this.hasUnpairedSurrogate || json.contains("\\u");
 	}
 
 	/**
@@ -78,7 +78,7 @@ final class CheckedTokens implements AutoCloseable {
 	JsonToken next() throws IOException {
 		JsonToken token = this.parser.nextToken();
 		if (token == null) {
-			throw invalid("one JSON value", "empty");
+			throw invalidJsonException("one JSON value", "empty");
 		}
 		if (token.isNumeric()) {
 			checkNumber(token);
@@ -92,13 +92,13 @@ final class CheckedTokens implements AutoCloseable {
 	/**
 	 * Check that the JSON is within its size limit, and that no text follows the value.
 	 */
-	void end() throws IOException {
+	void checkEndOfInput() throws IOException {
 		checkSize();
 		if (this.parser.nextToken() != null) {
-			throw invalid("one JSON value", "followed by more text");
+			throw invalidJsonException("one JSON value", "followed by more text");
 		}
-		if (this.unpairedSurrogate) {
-			throw invalid("JSON without unpaired surrogates", "text with a half-escaped surrogate pair");
+		if (this.hasUnpairedSurrogate) {
+			throw invalidJsonException("JSON without unpaired surrogates", "text with a half-escaped surrogate pair");
 		}
 	}
 
@@ -119,8 +119,8 @@ final class CheckedTokens implements AutoCloseable {
 	}
 
 	private void checkSize() {
-		if (this.bytes > this.maxBytes) {
-			throw invalid("at most %,d bytes of JSON".formatted(this.maxBytes), "%,d bytes".formatted(this.bytes));
+		if (this.jsonbSizeBytes > this.maxBytes) {
+			throw invalidJsonException("at most %,d bytes of JSON".formatted(this.maxBytes), "%,d bytes".formatted(this.jsonbSizeBytes));
 		}
 	}
 
@@ -138,7 +138,7 @@ final class CheckedTokens implements AutoCloseable {
 					"JSON with numbers of at most %,d digits in plain notation".formatted(MAX_DIGITS),
 					"a longer number");
 		}
-		this.bytes += Math.max(0, digits - length);
+		this.jsonbSizeBytes += Math.max(0, digits - length);
 	}
 
 	private static long digitsInPlainNotation(String text) {
@@ -163,11 +163,11 @@ final class CheckedTokens implements AutoCloseable {
 
 	private InvalidRequestException invalidAtCurrentPosition(String bound, String found) {
 		String pointer = this.parser.getParsingContext().pathAsPointer().toString();
-		return invalid(bound, found + ((pointer.isEmpty()) ? " at the root" : " at '" + pointer + "'"));
+		return invalidJsonException(bound, found + ((pointer.isEmpty()) ? " at the root" : " at '" + pointer + "'"));
 	}
 
-	private InvalidRequestException invalid(String bound, String found) {
-		return new InvalidRequestException(this.field, bound, found);
+	private InvalidRequestException invalidJsonException(String bound, String found) {
+		return new InvalidRequestException(this.fieldNameInErrors, bound, found);
 	}
 
 	@Override

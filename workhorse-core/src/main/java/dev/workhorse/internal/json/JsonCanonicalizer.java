@@ -20,18 +20,18 @@ public final class JsonCanonicalizer {
 	 */
 	public static final int MAX_DEPTH = 1_000;
 
-	private final String field;
+	private final String fieldNameInErrors;
 
 	private final int maxBytes;
 
 	/**
 	 * Create a canonicalizer.
-	 * @param field the name of the JSON in messages: {@code payload} or {@code result}
+	 * @param fieldNameInErrors the name of the JSON in messages: {@code payload} or {@code result}
 	 * @param maxBytes the max UTF-8 bytes of JSON text, with numbers counted in the plain
 	 * notation that PostgreSQL returns
 	 */
-	public JsonCanonicalizer(String field, int maxBytes) {
-		this.field = field;
+	public JsonCanonicalizer(String fieldNameInErrors, int maxBytes) {
+		this.fieldNameInErrors = fieldNameInErrors;
 		this.maxBytes = maxBytes;
 	}
 
@@ -42,12 +42,12 @@ public final class JsonCanonicalizer {
 	 * large
 	 */
 	public void check(String json) {
-		try (CheckedTokens tokens = new CheckedTokens(this.field, json, this.maxBytes)) {
-			skip(tokens);
-			tokens.end();
+		try (CheckedTokens tokens = new CheckedTokens(this.fieldNameInErrors, json, this.maxBytes)) {
+			skipValue(tokens);
+			tokens.checkEndOfInput();
 		}
 		catch (IOException ex) {
-			throw translate(ex);
+			throw toUncheckedException(ex);
 		}
 	}
 
@@ -59,17 +59,17 @@ public final class JsonCanonicalizer {
 	 * large
 	 */
 	public String canonical(String json) {
-		try (CheckedTokens tokens = new CheckedTokens(this.field, json, this.maxBytes)) {
+		try (CheckedTokens tokens = new CheckedTokens(this.fieldNameInErrors, json, this.maxBytes)) {
 			String text = CanonicalText.of(tokens, json.length());
-			tokens.end();
+			tokens.checkEndOfInput();
 			return text;
 		}
 		catch (IOException ex) {
-			throw translate(ex);
+			throw toUncheckedException(ex);
 		}
 	}
 
-	private static void skip(CheckedTokens tokens) throws IOException {
+	private static void skipValue(CheckedTokens tokens) throws IOException {
 		int depth = 0;
 		do {
 			JsonToken token = tokens.next();
@@ -78,9 +78,9 @@ public final class JsonCanonicalizer {
 		while (depth > 0);
 	}
 
-	private RuntimeException translate(IOException failure) {
+	private RuntimeException toUncheckedException(IOException failure) {
 		if (failure instanceof JacksonException ex) {
-			return new InvalidRequestException(this.field, "valid JSON at most %,d levels deep".formatted(MAX_DEPTH),
+			return new InvalidRequestException(this.fieldNameInErrors, "valid JSON at most %,d levels deep".formatted(MAX_DEPTH),
 					ex.getOriginalMessage());
 		}
 		return new UncheckedIOException(failure);

@@ -27,7 +27,7 @@ public final class JsonDifference {
 	 * The max characters of a pointer. A longer pointer is cut back to an enclosing
 	 * object, because member names can be as long as the payload.
 	 */
-	private static final int LONGEST_POINTER = 1_000;
+	private static final int MAX_POINTER_LENGTH = 1_000;
 
 	private final int maxPointers;
 
@@ -78,7 +78,7 @@ public final class JsonDifference {
 		else if (JsonEquivalence.hasSetMarker(right)) {
 			// The elements of a set have no meaningful index, so report the whole set.
 			if (!JsonEquivalence.matches(right, left)) {
-				this.pointers.add(pointer());
+				this.pointers.add(currentPointer());
 			}
 		}
 		else if (left.isArray() && right.isArray()) {
@@ -87,7 +87,7 @@ public final class JsonDifference {
 			}
 		}
 		else if (!sameValue(left, right)) {
-			this.pointers.add(pointer());
+			this.pointers.add(currentPointer());
 		}
 	}
 
@@ -97,10 +97,10 @@ public final class JsonDifference {
 		this.path.removeLast();
 	}
 
-	private String pointer() {
+	private String currentPointer() {
 		StringBuilder pointer = new StringBuilder();
 		for (String name : this.path) {
-			if (pointer.length() + name.length() >= LONGEST_POINTER) {
+			if (pointer.length() + name.length() >= MAX_POINTER_LENGTH) {
 				break;
 			}
 			pointer.append('/').append(name.replace("~", "~0").replace("/", "~1"));

@@ -21,12 +21,12 @@ public final class LimitsJson {
 			.put("concurrency", limits.concurrency())
 			.put("totalConcurrency", limits.totalConcurrency())
 			.put("concurrencyPerKey", limits.concurrencyPerKey());
-		put(json, "rate", limits.rate());
-		put(json, "ratePerKey", limits.ratePerKey());
+		putRate(json, "rate", limits.rate());
+		putRate(json, "ratePerKey", limits.ratePerKey());
 		return json;
 	}
 
-	private static void put(ObjectNode json, String name, QueueLimits.@Nullable Rate rate) {
+	private static void putRate(ObjectNode json, String name, QueueLimits.@Nullable Rate rate) {
 		if (rate != null) {
 			json.putObject(name).put("starts", rate.starts()).put("period", rate.period().toString());
 		}

@@ -60,7 +60,7 @@ public final class KeyWait {
 	 * apply {@link Session#maxWait()}
 	 * @return the answer
 	 */
-	public <T> T bounded(Session session, Collection<KeyDigest> keys, Supplier<String> keyDescription,
+	public <T> T runWithWaitLimit(Session session, Collection<KeyDigest> keys, Supplier<String> keyDescription,
 			Supplier<T> statement) {
 		if (keys.isEmpty()) {
 			return statement.get();

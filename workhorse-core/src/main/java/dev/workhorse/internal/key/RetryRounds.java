@@ -12,7 +12,7 @@ public final class RetryRounds {
 	 * The max number of times that one call runs its statements while other transactions
 	 * keep changing the same key or job.
 	 */
-	public static final int MAX = 100;
+	public static final int MAX_ROUNDS_PER_CALL = 100;
 
 	private RetryRounds() {
 	}
@@ -24,9 +24,9 @@ public final class RetryRounds {
 	 * @param call the word for the call in the message, such as {@code request}
 	 * @return the exception to throw
 	 */
-	public static CannotAcquireLockException exhausted(String keys, String call) {
+	public static CannotAcquireLockException exhaustedException(String keys, String call) {
 		return new CannotAcquireLockException(
-				"%s changed hands %d times during one %s; try again".formatted(keys, MAX, call));
+				"%s changed hands %d times during one %s; try again".formatted(keys, MAX_ROUNDS_PER_CALL, call));
 	}
 
 }

@@ -31,9 +31,9 @@ public final class EnumAndLocaleCorrector {
 	 * Return a rule that corrects an enum value if the mapper read an unknown text as
 	 * {@code null}, as the default constant or as an ordinal.
 	 */
-	public Rule constants(Class<?> type, @Nullable Object fallback) {
+	public Rule ruleForEnum(Class<?> type, @Nullable Object fallback) {
 		return (text, read) -> (read == null || read.equals(fallback) || wasReadAsOrdinal(text, read))
-				? constant(type, text, read) : read;
+				? findEnumConstant(type, text, read) : read;
 	}
 
 	@SuppressWarnings("EnumOrdinal")
@@ -46,11 +46,11 @@ public final class EnumAndLocaleCorrector {
 	 * Return the only constant whose name or {@code toString()} equals the text. If there
 	 * is not exactly one, return the value that was read.
 	 */
-	public @Nullable Object constant(Class<?> type, String text, @Nullable Object read) {
+	public @Nullable Object findEnumConstant(Class<?> type, String text, @Nullable Object read) {
 		List<?> matches = Arrays.stream(type.getEnumConstants())
 			.filter((constant) -> text.equals(((Enum<?>) constant).name()) || text.equals(constant.toString()))
 			.toList();
-		return (matches.size() == 1) ? replace(read, matches.get(0)) : read;
+		return (matches.size() == 1) ? logAndReturnCorrection(read, matches.get(0)) : read;
 	}
 
 	/**
@@ -63,7 +63,7 @@ public final class EnumAndLocaleCorrector {
 		}
 		Locale locale = Locale.forLanguageTag(text);
 		return (locale.toLanguageTag().equals(text) || LANGUAGE_TAG_WITH_SCRIPT.matcher(text).matches())
-				? replace(read, locale) : read;
+				? logAndReturnCorrection(read, locale) : read;
 	}
 
 	/**
@@ -81,10 +81,10 @@ public final class EnumAndLocaleCorrector {
 			.filter(StringUtils::hasLength)
 			.collect(Collectors.joining("-"))
 			.replace('_', '-'));
-		return (locale.toString().equals(text)) ? replace(read, locale) : read;
+		return (locale.toString().equals(text)) ? logAndReturnCorrection(read, locale) : read;
 	}
 
-	Object replace(@Nullable Object read, Object meant) {
+	Object logAndReturnCorrection(@Nullable Object read, Object meant) {
 		if (!meant.equals(read)) {
 			this.log.once("Read a stored {} in the form that the other Jackson version writes",
 					meant.getClass().getName());

@@ -42,11 +42,11 @@ public final class FirstStatement implements ConnectionHandle {
 
 	private final ConnectionHolder holder;
 
-	private final @Nullable ConnectionHandle original;
+	private final @Nullable ConnectionHandle originalHandle;
 
-	private @Nullable Connection target;
+	private @Nullable Connection targetConnection;
 
-	private @Nullable Connection watched;
+	private @Nullable Connection watchingProxy;
 
 	private State state = State.NONE_YET;
 
@@ -54,18 +54,18 @@ public final class FirstStatement implements ConnectionHandle {
 		this.holder = holder;
 		// Do not watch a connection that is in use, because its current user would bypass
 		// the proxy.
-		this.original = (!holder.isOpen()) ? holder.getConnectionHandle() : null;
+		this.originalHandle = (!holder.isOpen()) ? holder.getConnectionHandle() : null;
 		replaceHandle(this);
 	}
 
 	public void stopWatching() {
 		if (this.holder.getConnectionHandle() == this) {
-			replaceHandle(this.original);
+			replaceHandle(this.originalHandle);
 		}
 	}
 
 	private void replaceHandle(@Nullable ConnectionHandle handle) {
-		if (CONNECTION_HANDLE_FIELD != null && this.original != null) {
+		if (CONNECTION_HANDLE_FIELD != null && this.originalHandle != null) {
 			// Requesting and releasing makes the holder drop its cached connection,
 			// unless that connection is in use.
 			this.holder.requested();
@@ -81,26 +81,26 @@ public final class FirstStatement implements ConnectionHandle {
 
 	@Override
 	public Connection getConnection() {
-		Connection connection = requireOriginal().getConnection();
+		Connection connection = requireOriginalHandle().getConnection();
 		// Never proxy the driver's own connection, because the application may cast it.
 		if (this.state == State.NOT_ALONE || connection instanceof BaseConnection) {
 			return connection;
 		}
-		if (this.watched == null || connection != this.target) {
-			this.target = connection;
-			this.watched = watch(connection);
+		if (this.watchingProxy == null || connection != this.targetConnection) {
+			this.targetConnection = connection;
+			this.watchingProxy = watch(connection);
 		}
-		return this.watched;
+		return this.watchingProxy;
 	}
 
 	@Override
 	public void releaseConnection(Connection connection) {
-		Connection unwatched = this.target;
-		requireOriginal().releaseConnection((connection == this.watched && unwatched != null) ? unwatched : connection);
+		Connection unwatched = this.targetConnection;
+		requireOriginalHandle().releaseConnection((connection == this.watchingProxy && unwatched != null) ? unwatched : connection);
 	}
 
-	private ConnectionHandle requireOriginal() {
-		return Objects.requireNonNull(this.original);
+	private ConnectionHandle requireOriginalHandle() {
+		return Objects.requireNonNull(this.originalHandle);
 	}
 
 	private Connection watch(Connection connection) {

@@ -33,20 +33,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Jackson2AlternateNameHandler extends DeserializationProblemHandler {
 
-	private final PropertyNameMatcher spellings;
+	private final PropertyNameMatcher nameMatcher;
 
-	private final EnumAndLocaleCorrector values;
+	private final EnumAndLocaleCorrector valueCorrector;
 
-	public Jackson2AlternateNameHandler(PropertyNameMatcher spellings, EnumAndLocaleCorrector values) {
-		this.spellings = spellings;
-		this.values = values;
+	public Jackson2AlternateNameHandler(PropertyNameMatcher nameMatcher, EnumAndLocaleCorrector valueCorrector) {
+		this.nameMatcher = nameMatcher;
+		this.valueCorrector = valueCorrector;
 	}
 
 	/**
 	 * Return a module that reports unknown properties to this handler even for classes
 	 * that are annotated to ignore them.
 	 */
-	public static Module unknownProperties() {
+	public static Module unknownPropertyReportingModule() {
 		return new SimpleModule("workhorse-unknown-properties").setDeserializerModifier(new BeanDeserializerModifier() {
 
 			@Override
@@ -67,10 +67,10 @@ public final class Jackson2AlternateNameHandler extends DeserializationProblemHa
 
 	/**
 	 * Return a module that renames stored properties with
-	 * {@link PropertyNameMatcher#respell}, for the mapper that reads the JSON a second
+	 * {@link PropertyNameMatcher#renameToKnownNames}, for the mapper that reads the JSON a second
 	 * time.
 	 */
-	public Module respeller() {
+	public Module propertyRenamingModule() {
 		return new SimpleModule("workhorse-respeller").setDeserializerModifier(new BeanDeserializerModifier() {
 
 			@Override
@@ -78,13 +78,13 @@ public final class Jackson2AlternateNameHandler extends DeserializationProblemHa
 					JsonDeserializer<?> deserializer) {
 				return (deserializer instanceof BeanDeserializerBase plain
 						&& Jackson2Members.hasFixedMembers(plain, bean) && plain.properties().hasNext())
-								? new Reader(plain, names(config, bean, plain)) : deserializer;
+								? new PropertyRenamingDeserializer(plain, knownNamesOf(config, bean, plain)) : deserializer;
 			}
 
 		});
 	}
 
-	private static KnownNames names(DeserializationConfig config, BeanDescription bean, BeanDeserializerBase plain) {
+	private static KnownNames knownNamesOf(DeserializationConfig config, BeanDescription bean, BeanDeserializerBase plain) {
 		Set<String> others = new HashSet<>();
 		bean.findProperties().forEach((property) -> others.add(property.getName()));
 		others.addAll(bean.getIgnoredPropertyNames());
@@ -106,7 +106,7 @@ public final class Jackson2AlternateNameHandler extends DeserializationProblemHa
 
 	@Override
 	public @Nullable Object handleWeirdKey(DeserializationContext context, Class<?> type, String text, String failure) {
-		return (type.isEnum()) ? this.values.constant(type, text, NOT_HANDLED) : NOT_HANDLED;
+		return (type.isEnum()) ? this.valueCorrector.findEnumConstant(type, text, NOT_HANDLED) : NOT_HANDLED;
 	}
 
 	@Override
@@ -116,22 +116,22 @@ public final class Jackson2AlternateNameHandler extends DeserializationProblemHa
 			return false;
 		}
 		Class<?> type = (bean instanceof Class<?> declared) ? declared : bean.getClass();
-		this.spellings.recordUnknown(type, name, deserializer::getKnownPropertyNames);
+		this.nameMatcher.recordUnknown(type, name, deserializer::getKnownPropertyNames);
 		return false;
 	}
 
-	private final class Reader extends DelegatingDeserializer {
+	private final class PropertyRenamingDeserializer extends DelegatingDeserializer {
 
 		private final KnownNames names;
 
-		Reader(JsonDeserializer<?> plain, KnownNames names) {
+		PropertyRenamingDeserializer(JsonDeserializer<?> plain, KnownNames names) {
 			super(plain);
 			this.names = names;
 		}
 
 		@Override
 		protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> plain) {
-			return new Reader(plain, this.names);
+			return new PropertyRenamingDeserializer(plain, this.names);
 		}
 
 		// Do not rename for @JsonUnwrapped, because an unwrapped object also receives the
@@ -156,7 +156,7 @@ public final class Jackson2AlternateNameHandler extends DeserializationProblemHa
 				members.put(name, context.bufferAsCopyOfValue(parser));
 				name = parser.nextFieldName();
 			}
-			Jackson2AlternateNameHandler.this.spellings.respell(this.names, members);
+			Jackson2AlternateNameHandler.this.nameMatcher.renameToKnownNames(this.names, members);
 			try (TokenBuffer object = context.bufferForInputBuffering(parser)) {
 				object.writeStartObject();
 				for (Map.Entry<String, TokenBuffer> member : members.entrySet()) {

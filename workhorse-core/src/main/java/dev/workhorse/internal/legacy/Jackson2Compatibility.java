@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Jackson2Compatibility extends BeanDeserializerModifier {
 
-	private final EnumAndLocaleCorrector values;
+	private final EnumAndLocaleCorrector valueCorrector;
 
 	/**
 	 * Whether the application's mapper writes months as names. If it writes numbers, they
@@ -52,8 +52,8 @@ public final class Jackson2Compatibility extends BeanDeserializerModifier {
 	 */
 	private final boolean monthsAreNames;
 
-	public Jackson2Compatibility(ObjectMapper mapper, EnumAndLocaleCorrector values) {
-		this.values = values;
+	public Jackson2Compatibility(ObjectMapper mapper, EnumAndLocaleCorrector valueCorrector) {
+		this.valueCorrector = valueCorrector;
 		this.monthsAreNames = mapper.copy().valueToTree(Month.MARCH).isTextual();
 	}
 
@@ -64,26 +64,26 @@ public final class Jackson2Compatibility extends BeanDeserializerModifier {
 			return deserializer;
 		}
 		return (type.hasRawClass(Month.class) && this.monthsAreNames) ? new MonthReader(deserializer)
-				: new ValueReader(deserializer, constants(config, type));
+				: new CorrectingValueDeserializer(deserializer, ruleForEnum(config, type));
 	}
 
 	@Override
 	public JsonDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription bean,
 			JsonDeserializer<?> deserializer) {
 		return (bean.getBeanClass() == Locale.class && deserializer instanceof FromStringDeserializer.Std)
-				? new ValueReader(deserializer, this.values::parseLocaleWrittenByJackson3) : deserializer;
+				? new CorrectingValueDeserializer(deserializer, this.valueCorrector::parseLocaleWrittenByJackson3) : deserializer;
 	}
 
 	@Override
 	public KeyDeserializer modifyKeyDeserializer(DeserializationConfig config, JavaType type, KeyDeserializer keys) {
 		boolean standard = keys instanceof StdKeyDeserializer;
-		return (standard && type.isEnumType()) ? new KeyReader(keys, constants(config, type)) : keys;
+		return (standard && type.isEnumType()) ? new CorrectingKeyDeserializer(keys, ruleForEnum(config, type)) : keys;
 	}
 
-	private EnumAndLocaleCorrector.Rule constants(DeserializationConfig config, JavaType type) {
+	private EnumAndLocaleCorrector.Rule ruleForEnum(DeserializationConfig config, JavaType type) {
 		AnnotatedClass annotated = config.introspectClassAnnotations(type).getClassInfo();
 		Enum<?>[] constants = (Enum<?>[]) type.getRawClass().getEnumConstants();
-		return this.values.constants(type.getRawClass(),
+		return this.valueCorrector.ruleForEnum(type.getRawClass(),
 				config.getAnnotationIntrospector().findDefaultEnumValue(annotated, constants));
 	}
 
@@ -163,24 +163,24 @@ public final class Jackson2Compatibility extends BeanDeserializerModifier {
 		@Override
 		public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
 			int number = (parser.hasToken(JsonToken.VALUE_NUMBER_INT)) ? parser.getIntValue() : 0;
-			return (number >= 1 && number <= 12) ? Jackson2Compatibility.this.values.replace(number, Month.of(number))
+			return (number >= 1 && number <= 12) ? Jackson2Compatibility.this.valueCorrector.logAndReturnCorrection(number, Month.of(number))
 					: super.deserialize(parser, context);
 		}
 
 	}
 
-	private static final class ValueReader extends DelegatingDeserializer {
+	private static final class CorrectingValueDeserializer extends DelegatingDeserializer {
 
 		private final EnumAndLocaleCorrector.Rule rule;
 
-		ValueReader(JsonDeserializer<?> plain, EnumAndLocaleCorrector.Rule rule) {
+		CorrectingValueDeserializer(JsonDeserializer<?> plain, EnumAndLocaleCorrector.Rule rule) {
 			super(plain);
 			this.rule = rule;
 		}
 
 		@Override
 		protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> plain) {
-			return new ValueReader(plain, this.rule);
+			return new CorrectingValueDeserializer(plain, this.rule);
 		}
 
 		@Override
@@ -192,13 +192,13 @@ public final class Jackson2Compatibility extends BeanDeserializerModifier {
 
 	}
 
-	private static final class KeyReader extends KeyDeserializer {
+	private static final class CorrectingKeyDeserializer extends KeyDeserializer {
 
 		private final KeyDeserializer plain;
 
 		private final EnumAndLocaleCorrector.Rule rule;
 
-		KeyReader(KeyDeserializer plain, EnumAndLocaleCorrector.Rule rule) {
+		CorrectingKeyDeserializer(KeyDeserializer plain, EnumAndLocaleCorrector.Rule rule) {
 			this.plain = plain;
 			this.rule = rule;
 		}

@@ -37,10 +37,10 @@ public final class OffsetTimes {
 	 * another offset also appears in the request.
 	 */
 	private static boolean mayHaveLostOffsets(String stored, String request) {
-		return !find(stored, true).isEmpty() && find(request, false).containsAll(find(stored, false));
+		return !findTimes(stored, true).isEmpty() && findTimes(request, false).containsAll(findTimes(stored, false));
 	}
 
-	private static Set<String> find(String json, boolean utc) {
+	private static Set<String> findTimes(String json, boolean utc) {
 		return TIME.matcher(json)
 			.results()
 			.filter((time) -> time.group(2).equals("Z") == utc)

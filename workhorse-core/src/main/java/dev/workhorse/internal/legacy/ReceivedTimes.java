@@ -42,17 +42,17 @@ public final class ReceivedTimes implements WorkhorseInterceptor {
 
 	@Override
 	public <T> T aroundAttempt(JobContext job, Map<String, String> traceContext, Callable<T> proceed) throws Exception {
-		return collect(proceed);
+		return callCollectingTimes(proceed);
 	}
 
 	@Override
 	public <T> T aroundBatch(List<JobContext> jobs, List<Map<String, String>> traceContexts, Callable<T> proceed)
 			throws Exception {
-		return collect(proceed);
+		return callCollectingTimes(proceed);
 	}
 
-	private <T> T collect(Callable<T> handler) throws Exception {
-		if (!this.hasher.mayHaveOlderKeys()) {
+	private <T> T callCollectingTimes(Callable<T> handler) throws Exception {
+		if (!this.hasher.mayHaveEarlierReleaseKeys()) {
 			return handler.call();
 		}
 		TIMES_OF_THREAD.set(new HashSet<>());
@@ -68,7 +68,7 @@ public final class ReceivedTimes implements WorkhorseInterceptor {
 	 * Remember the times in JSON that the handler is about to receive.
 	 * @return the same JSON
 	 */
-	public static String note(String json) {
+	public static String rememberTimesIn(String json) {
 		Set<OffsetDateTime> received = TIMES_OF_THREAD.get();
 		if (received != null && mayHaveOffset(json)) {
 			TIME.matcher(json)

@@ -28,15 +28,15 @@ public final class LinkChecker {
 
 	private static final SqlStatement CHECK_WATCHERS = SqlStatement.load(LinkChecker.class, "check-watchers.sql");
 
-	private static final int MAX_DEPENDENTS = 200;
+	private static final int MAX_DEPENDENTS_PER_CHECK = 200;
 
 	/**
 	 * The max number of prerequisite links that one check reads, and of dependents that
-	 * it schedules for a check. It must exceed {@link #MAX_DEPENDENTS}. Otherwise, if
+	 * it schedules for a check. It must exceed {@link #MAX_DEPENDENTS_PER_CHECK}. Otherwise, if
 	 * dependents become blocked again, the {@code link_notice} row that reports their
 	 * prerequisite's end could stay first in line and starve all other such rows.
 	 */
-	private static final int MAX_LINKS = 1_000;
+	private static final int MAX_LINKS_PER_CHECK = 1_000;
 
 	private static final long MAX_BACK_OFF_MILLIS = 500;
 
@@ -70,8 +70,8 @@ public final class LinkChecker {
 			this.backOffMillis = 0;
 			return untilDue;
 		}
-		List<Check> checks = check(CHECK_WAITERS, new MapSqlParameterSource("since", since));
-		boolean advanced = checks.size() == MAX_DEPENDENTS || checks.stream().anyMatch((check) -> !check.is("locked"));
+		List<DependentCheckResult> checks = runCheckAndNotify(CHECK_WAITERS, new MapSqlParameterSource("since", since));
+		boolean advanced = checks.size() == MAX_DEPENDENTS_PER_CHECK || checks.stream().anyMatch((check) -> !check.is("locked"));
 		this.backOffMillis = (advanced) ? 0 : Math.min(2 * this.backOffMillis + 1, MAX_BACK_OFF_MILLIS);
 		return Duration.ofMillis(this.backOffMillis);
 	}
@@ -82,25 +82,25 @@ public final class LinkChecker {
 	 * @return whether all of them were handled, so that the background loop need not
 	 * check them at once
 	 */
-	boolean checkWatchers(List<UUID> ended) {
-		List<Check> checks = check(CHECK_WATCHERS, new MapSqlParameterSource("ids", SqlArrays.uuid(ended)));
-		return checks.size() < MAX_DEPENDENTS
+	boolean checkDependentsOf(List<UUID> ended) {
+		List<DependentCheckResult> checks = runCheckAndNotify(CHECK_WATCHERS, new MapSqlParameterSource("ids", SqlArrays.uuid(ended)));
+		return checks.size() < MAX_DEPENDENTS_PER_CHECK
 				&& checks.stream().allMatch((check) -> check.is("released") || check.is("watching"));
 	}
 
-	private List<Check> check(SqlStatement statement, MapSqlParameterSource values) {
-		values.addValue("max_waiters", MAX_DEPENDENTS).addValue("max_links", MAX_LINKS);
-		List<Check> checks = this.jdbc.query(statement, values, Check::read);
+	private List<DependentCheckResult> runCheckAndNotify(SqlStatement statement, MapSqlParameterSource values) {
+		values.addValue("max_waiters", MAX_DEPENDENTS_PER_CHECK).addValue("max_links", MAX_LINKS_PER_CHECK);
+		List<DependentCheckResult> checks = this.jdbc.query(statement, values, DependentCheckResult::read);
 		checks.stream()
 			.filter((check) -> check.queueToWake() != null)
-			.collect(Collectors.groupingBy(Check::queueToWake,
-					Collectors.mapping(Check::releasedType, Collectors.toList())))
+			.collect(Collectors.groupingBy(DependentCheckResult::queueToWake,
+					Collectors.mapping(DependentCheckResult::releasedType, Collectors.toList())))
 			.forEach(this.wakeQueue);
-		checks.stream().map(Check::decided).filter(Objects::nonNull).forEach(this::report);
+		checks.stream().map(DependentCheckResult::decided).filter(Objects::nonNull).forEach(this::notifyListeners);
 		return checks;
 	}
 
-	private void report(DependentWithOutcome job) {
+	private void notifyListeners(DependentWithOutcome job) {
 		this.listeners
 			.tell((listener) -> listener.onDependentDecided(job.id(), job.queue(), job.type(), job.outcome()));
 	}
@@ -108,17 +108,17 @@ public final class LinkChecker {
 	private record DependentWithOutcome(UUID id, String queue, String type, DependentOutcome outcome) {
 	}
 
-	private record Check(String verdict, @Nullable String queueToWake, @Nullable DependentWithOutcome decided) {
+	private record DependentCheckResult(String verdict, @Nullable String queueToWake, @Nullable DependentWithOutcome decided) {
 
-		static Check read(ResultSet row, int index) throws SQLException {
+		static DependentCheckResult read(ResultSet row, int index) throws SQLException {
 			String verdict = row.getString("verdict");
 			return switch (verdict) {
-				case "released" -> new Check(verdict, row.getString("queue"), decided(row, DependentOutcome.RELEASED));
+				case "released" -> new DependentCheckResult(verdict, row.getString("queue"), decided(row, DependentOutcome.RELEASED));
 				// Wake the queue of a failed dependent too, because the failure may have
 				// created a job that runs the failure handler.
-				case "failed" -> new Check(verdict, row.getString("queue"), decided(row, DependentOutcome.FAILED));
-				case "cancelled" -> new Check(verdict, null, decided(row, DependentOutcome.CANCELLED));
-				default -> new Check(verdict, row.getString("wake_queue"), null);
+				case "failed" -> new DependentCheckResult(verdict, row.getString("queue"), decided(row, DependentOutcome.FAILED));
+				case "cancelled" -> new DependentCheckResult(verdict, null, decided(row, DependentOutcome.CANCELLED));
+				default -> new DependentCheckResult(verdict, row.getString("wake_queue"), null);
 			};
 		}
 

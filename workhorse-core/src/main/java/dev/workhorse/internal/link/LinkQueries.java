@@ -31,7 +31,7 @@ public final class LinkQueries {
 	/**
 	 * The max number of jobs and links that are read to traverse one workflow.
 	 */
-	public static final int MAX_WALKED = 500_000;
+	public static final int MAX_TRAVERSED_WORKFLOW_ROWS = 500_000;
 
 	private static final SqlStatement COUNT_LINKS = SqlStatement.load(LinkQueries.class, "count-links.sql");
 
@@ -86,17 +86,17 @@ public final class LinkQueries {
 	}
 
 	private Stream<LinkedJob> stream(SqlStatement statement, UUID jobId, MapSqlParameterSource values) {
-		List<Row> first = this.transaction.query(statement,
+		List<LinkedJobAtPosition> first = this.transaction.query(statement,
 				values.addValue("id", jobId).addValue("max_jobs", PAGE_SIZE), this::read);
 		if (first.isEmpty() && isGroupCallback(jobId).isEmpty()) {
 			throw unknownJobException(jobId);
 		}
 		return Stream.iterate(first, (page) -> !page.isEmpty(), (page) -> nextPage(statement, values, page))
 			.flatMap(List::stream)
-			.map(Row::job);
+			.map(LinkedJobAtPosition::job);
 	}
 
-	private List<Row> nextPage(SqlStatement statement, MapSqlParameterSource values, List<Row> page) {
+	private List<LinkedJobAtPosition> nextPage(SqlStatement statement, MapSqlParameterSource values, List<LinkedJobAtPosition> page) {
 		if (page.size() < PAGE_SIZE) {
 			return List.of();
 		}
@@ -104,12 +104,12 @@ public final class LinkQueries {
 				this::read);
 	}
 
-	private Row read(ResultSet row, int index) throws SQLException {
+	private LinkedJobAtPosition read(ResultSet row, int index) throws SQLException {
 		UUID jobId = row.getObject("job_id", UUID.class);
 		String state = row.getString("state");
 		String listed = row.getString("result");
 		boolean hasResult = row.getBoolean("has_result");
-		return new Row(row.getObject("position"), new ListedLink(jobId,
+		return new LinkedJobAtPosition(row.getObject("position"), new ListedLink(jobId,
 				Labeled.of(LinkKind.class, row.getString("kind")), row.getString("type"),
 				(state.equals("removed")) ? null : JobState.of(state), row.getString("error"),
 				(type) -> (hasResult) ? this.codec.read((listed != null) ? listed : fetchResult(jobId), type) : null));
@@ -140,7 +140,7 @@ public final class LinkQueries {
 					.formatted(jobId));
 	}
 
-	private record Row(Object position, LinkedJob job) {
+	private record LinkedJobAtPosition(Object position, LinkedJob job) {
 	}
 
 	private record ListedLink(UUID jobId, LinkKind kind, @Nullable String type, @Nullable JobState state,

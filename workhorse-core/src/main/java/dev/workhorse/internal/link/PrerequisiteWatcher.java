@@ -50,7 +50,7 @@ public final class PrerequisiteWatcher extends Loop {
 	protected Duration round() {
 		List<UUID> jobs = new ArrayList<>();
 		this.ended.drainTo(jobs);
-		if (!jobs.isEmpty() && !this.checker.checkWatchers(jobs)) {
+		if (!jobs.isEmpty() && !this.checker.checkDependentsOf(jobs)) {
 			this.wakeUps.scheduled(Duration.ZERO);
 		}
 		return UNTIL_WOKEN;

@@ -13,12 +13,12 @@ public final class Deadline {
 	 * The longest time that a thread blocks before it checks the deadline again. A test
 	 * that moves the clock forward wakes no thread, so threads must check regularly.
 	 */
-	private static final Duration MAX_WAIT = Duration.ofMillis(50);
+	private static final Duration MAX_WAIT_BETWEEN_CHECKS = Duration.ofMillis(50);
 
-	private final long time;
+	private final long dueAtNanos;
 
 	private Deadline(long time) {
-		this.time = time;
+		this.dueAtNanos = time;
 	}
 
 	public static Deadline after(Duration delay) {
@@ -33,13 +33,13 @@ public final class Deadline {
 	}
 
 	public Deadline plus(Duration delay) {
-		return new Deadline(this.time + delay.toNanos());
+		return new Deadline(this.dueAtNanos + delay.toNanos());
 	}
 
 	/**
 	 * This deadline, or the end of a delay from now if that is earlier.
 	 */
-	public Deadline orAfter(Duration delay) {
+	public Deadline atMostFromNow(Duration delay) {
 		return (nanosLeft() > delay.toNanos()) ? after(delay) : this;
 	}
 
@@ -51,7 +51,7 @@ public final class Deadline {
 	 * How long a thread may block before it checks this deadline again.
 	 */
 	public long nextWaitNanos() {
-		return Math.min(nanosLeft(), MAX_WAIT.toNanos());
+		return Math.min(nanosLeft(), MAX_WAIT_BETWEEN_CHECKS.toNanos());
 	}
 
 	/**
@@ -62,7 +62,7 @@ public final class Deadline {
 	}
 
 	private long nanosLeft() {
-		return this.time - NodeClock.runningNanos();
+		return this.dueAtNanos - NodeClock.runningNanos();
 	}
 
 }

@@ -29,7 +29,7 @@ public final class HandlerInterrupts {
 	 * Whether a handler was interrupted recently, or has not yet noticed its interrupt,
 	 * for example because it is still computing.
 	 */
-	public synchronized boolean areRecent() {
+	public synchronized boolean hasRecentInterrupt() {
 		long now = NodeClock.nanos();
 		this.interruptedAt.entrySet()
 			.removeIf((each) -> now - each.getValue() > RECENT_PERIOD.toNanos()

@@ -20,7 +20,7 @@ final class HostedRounds {
 	private @Nullable LoopHost host;
 
 	/** The next or current round; {@code null} before the start and after the stop. */
-	private @Nullable Future<?> scheduled;
+	private @Nullable Future<?> scheduledRound;
 
 	/** The host's thread that runs the current round; {@code null} between rounds. */
 	private @Nullable Thread roundThread;
@@ -29,13 +29,13 @@ final class HostedRounds {
 	 * When the current iteration was due. While failed iterations are being retried, when
 	 * the first of them was due.
 	 */
-	private long roundDue;
+	private long roundDueNanos;
 
 	HostedRounds(Loop loop) {
 		this.loop = loop;
 	}
 
-	void use(LoopHost host) {
+	void setHost(LoopHost host) {
 		this.host = host;
 	}
 
@@ -47,8 +47,8 @@ final class HostedRounds {
 		return this.roundThread != null;
 	}
 
-	long roundDue() {
-		return this.roundDue;
+	long roundDueNanos() {
+		return this.roundDueNanos;
 	}
 
 	String describe(String loopName) {
@@ -64,15 +64,15 @@ final class HostedRounds {
 	 * while an iteration is running, because that one schedules the next when it ends.
 	 */
 	void rescheduleIfWaiting() {
-		if (this.host != null && this.scheduled != null && this.roundThread == null) {
+		if (this.host != null && this.scheduledRound != null && this.roundThread == null) {
 			schedule(this.host);
 		}
 	}
 
 	private void schedule(LoopHost host) {
 		// Cancel the earlier round last, so that it still runs if scheduling throws.
-		Future<?> earlier = this.scheduled;
-		this.scheduled = host.schedule(() -> run(host), this.loop.nextRoundDue() - System.nanoTime());
+		Future<?> earlier = this.scheduledRound;
+		this.scheduledRound = host.schedule(() -> run(host), this.loop.nextRoundDue() - System.nanoTime());
 		if (earlier != null) {
 			earlier.cancel(false);
 		}
@@ -93,7 +93,7 @@ final class HostedRounds {
 		}
 		finally {
 			while (!endRoundAndScheduleNext(host, continues)) {
-				LockSupport.parkNanos(LoopHealth.LONGEST_BACK_OFF);
+				LockSupport.parkNanos(LoopHealth.MAX_BACK_OFF_NANOS);
 			}
 		}
 	}
@@ -102,12 +102,12 @@ final class HostedRounds {
 		synchronized (this.loop) {
 			// Skip this run if it is obsolete. The executor may have started it just
 			// before it was cancelled.
-			if (this.roundThread != null || this.scheduled == null) {
+			if (this.roundThread != null || this.scheduledRound == null) {
 				return false;
 			}
 			this.roundThread = Thread.currentThread();
 			if (!this.loop.isFailing()) {
-				this.roundDue = this.loop.nextRoundDue();
+				this.roundDueNanos = this.loop.nextRoundDue();
 			}
 			this.loop.clearWakeUps();
 			return true;
@@ -129,7 +129,7 @@ final class HostedRounds {
 				}
 			}
 			else {
-				this.scheduled = null;
+				this.scheduledRound = null;
 				this.loop.notifyAll();
 			}
 			this.roundThread = null;
@@ -143,14 +143,14 @@ final class HostedRounds {
 	void awaitEnd(Deadline deadline) {
 		synchronized (this.loop) {
 			try {
-				while (this.scheduled != null && !deadline.hasPassed()) {
+				while (this.scheduledRound != null && !deadline.hasPassed()) {
 					TimeUnit.NANOSECONDS.timedWait(this.loop, deadline.nextWaitNanos());
 				}
 			}
 			catch (InterruptedException ex) {
 				Thread.currentThread().interrupt();
 			}
-			if (this.scheduled != null) {
+			if (this.scheduledRound != null) {
 				this.loop.abandonLastWork();
 			}
 			if (this.roundThread != null) {

@@ -83,7 +83,7 @@ public abstract class Loop {
 	 * on a thread of its own. Call this method before the start.
 	 */
 	public final synchronized void runOn(LoopHost host) {
-		this.hosted.use(host);
+		this.hosted.setHost(host);
 	}
 
 	/**
@@ -175,7 +175,7 @@ public abstract class Loop {
 	 * succeeding; negative if none is due.
 	 */
 	public final synchronized Duration overdue() {
-		long due = (this.hosted.isInRound() || isFailing()) ? this.hosted.roundDue() : this.next;
+		long due = (this.hosted.isInRound() || isFailing()) ? this.hosted.roundDueNanos() : this.next;
 		return Duration.ofNanos(System.nanoTime() - due);
 	}
 

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class LoopHealth {
 
-	private static final long FIRST_BACK_OFF = Duration.ofMillis(100).toNanos();
+	private static final long FIRST_BACK_OFF_NANOS = Duration.ofMillis(100).toNanos();
 
-	static final long LONGEST_BACK_OFF = Duration.ofMillis(500).toNanos();
+	static final long MAX_BACK_OFF_NANOS = Duration.ofMillis(500).toNanos();
 
 	/**
 	 * How long a loop must keep failing before that is reported, so that one lost
@@ -23,9 +23,9 @@ final class LoopHealth {
 	private static final long PERSISTENT_FAILURE_NANOS = Duration.ofSeconds(3).toNanos();
 
 	/** The nanoseconds to wait before a retry; zero if the last round succeeded. */
-	private volatile long backOff;
+	private volatile long backOffNanos;
 
-	private long failingSince;
+	private long failingSinceNanos;
 
 	private volatile @Nullable Throwable persistentFailure;
 
@@ -34,7 +34,7 @@ final class LoopHealth {
 	private volatile long maxRoundNanos = Loop.NEVER;
 
 	/** When the current round began, by the {@link NodeClock}. */
-	private volatile long roundBegan;
+	private volatile long roundBeganNanos;
 
 	private volatile boolean inRound;
 
@@ -48,11 +48,11 @@ final class LoopHealth {
 	void reset() {
 		this.persistentFailure = null;
 		this.failureLogged = false;
-		this.backOff = 0;
+		this.backOffNanos = 0;
 	}
 
 	void beginRound() {
-		this.roundBegan = NodeClock.nanos();
+		this.roundBeganNanos = NodeClock.nanos();
 		this.inRound = true;
 	}
 
@@ -66,17 +66,17 @@ final class LoopHealth {
 	 */
 	long onFailure(Throwable failure) {
 		if (!isFailing()) {
-			this.failingSince = NodeClock.nanos();
+			this.failingSinceNanos = NodeClock.nanos();
 		}
-		else if (NodeClock.nanos() - this.failingSince >= PERSISTENT_FAILURE_NANOS) {
+		else if (NodeClock.nanos() - this.failingSinceNanos >= PERSISTENT_FAILURE_NANOS) {
 			this.persistentFailure = failure;
 		}
-		this.backOff = (isFailing()) ? Math.min(2 * this.backOff, LONGEST_BACK_OFF) : FIRST_BACK_OFF;
-		return this.backOff;
+		this.backOffNanos = (isFailing()) ? Math.min(2 * this.backOffNanos, MAX_BACK_OFF_NANOS) : FIRST_BACK_OFF_NANOS;
+		return this.backOffNanos;
 	}
 
 	boolean isFailing() {
-		return this.backOff != 0;
+		return this.backOffNanos != 0;
 	}
 
 	boolean isFailureLogged() {
@@ -93,9 +93,9 @@ final class LoopHealth {
 	 * @return the problem, or {@code null} if there is none
 	 */
 	@Nullable String problem(long nextRoundDue) {
-		if (this.inRound && NodeClock.nanos() - this.roundBegan > this.maxRoundNanos) {
+		if (this.inRound && NodeClock.nanos() - this.roundBeganNanos > this.maxRoundNanos) {
 			return "a round has not ended for %d s"
-				.formatted(TimeUnit.NANOSECONDS.toSeconds(NodeClock.nanos() - this.roundBegan));
+				.formatted(TimeUnit.NANOSECONDS.toSeconds(NodeClock.nanos() - this.roundBeganNanos));
 		}
 		if (!this.inRound && System.nanoTime() - nextRoundDue > this.maxRoundNanos) {
 			return "no thread runs it";

@@ -48,7 +48,7 @@ final class OwnThread {
 	 */
 	private boolean awaitNextRound() {
 		synchronized (this.loop) {
-			while (isCurrent() && this.loop.nextRoundDue() - System.nanoTime() > 0) {
+			while (isActiveLoopThread() && this.loop.nextRoundDue() - System.nanoTime() > 0) {
 				try {
 					TimeUnit.NANOSECONDS.timedWait(this.loop, this.loop.nextRoundDue() - System.nanoTime());
 				}
@@ -57,15 +57,15 @@ final class OwnThread {
 					// the thread interrupted.
 				}
 			}
-			if (isCurrent()) {
+			if (isActiveLoopThread()) {
 				this.loop.clearWakeUps();
 			}
-			return isCurrent();
+			return isActiveLoopThread();
 		}
 	}
 
 	// A thread that took too long to stop may still run after a restart has replaced it.
-	private boolean isCurrent() {
+	private boolean isActiveLoopThread() {
 		return this.loop.isRunning() && Thread.currentThread().equals(this.thread);
 	}
 

@@ -27,13 +27,13 @@ final class DueCleanUps {
 	 * @param retentions the retention of each kind, by the kind's name in the statement
 	 */
 	static Set<String> findDueKinds(SchemaJdbc jdbc, Map<String, Duration> retentions) {
-		return Set.copyOf(jdbc.query(FIND_DUE_KINDS, parameter(retentions), (row, index) -> row.getString("kind")));
+		return Set.copyOf(jdbc.query(FIND_DUE_KINDS, retentionsParameter(retentions), (row, index) -> row.getString("kind")));
 	}
 
 	/**
 	 * Convert retentions to the JSON parameter {@code retentions_ms}.
 	 */
-	static MapSqlParameterSource parameter(Map<String, Duration> retentions) {
+	static MapSqlParameterSource retentionsParameter(Map<String, Duration> retentions) {
 		ObjectNode millis = JsonNodeFactory.instance.objectNode();
 		retentions.forEach((kind, retention) -> millis.put(kind, retention.toMillis()));
 		return new MapSqlParameterSource("retentions_ms", millis.toString());

@@ -33,11 +33,11 @@ final class OrphanedRows {
 		this.statement = statement;
 	}
 
-	static OrphanedRows signals() {
+	static OrphanedRows forSignals() {
 		return new OrphanedRows(REMOVE_ORPHANED_SIGNALS);
 	}
 
-	static OrphanedRows lineage() {
+	static OrphanedRows forLineage() {
 		return new OrphanedRows(REMOVE_ORPHANED_ORIGINS);
 	}
 

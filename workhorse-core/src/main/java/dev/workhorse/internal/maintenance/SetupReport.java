@@ -56,7 +56,7 @@ public final class SetupReport {
 
 	private final Duration validity;
 
-	private volatile @Nullable Stored stored;
+	private volatile @Nullable StoredWarnings lastStoredWarnings;
 
 	/**
 	 * Create a report.
@@ -73,12 +73,12 @@ public final class SetupReport {
 	 * Store the report if it has changed, or is due for renewal.
 	 */
 	public void update() {
-		Stored last = this.stored;
-		Stored current = new Stored(this.warnings.list(), NodeClock.nanos());
+		StoredWarnings last = this.lastStoredWarnings;
+		StoredWarnings current = new StoredWarnings(this.warnings.list(), NodeClock.nanos());
 		if (last == null || !last.warnings().equals(current.warnings())
 				|| current.at() - last.at() >= RENEWAL_INTERVAL.toNanos()) {
-			if (run(REPORT_SETUP, values(current.warnings()))) {
-				this.stored = current;
+			if (tryUpdate(REPORT_SETUP, values(current.warnings()))) {
+				this.lastStoredWarnings = current;
 			}
 		}
 	}
@@ -101,15 +101,15 @@ public final class SetupReport {
 	 * Remove the report in the background, because the database may not answer.
 	 */
 	public CompletableFuture<Void> withdraw() {
-		if (this.stored == null) {
+		if (this.lastStoredWarnings == null) {
 			return CompletableFuture.completedFuture(null);
 		}
-		this.stored = null;
-		return CompletableFuture.runAsync(() -> run(WITHDRAW_SETUP, new MapSqlParameterSource("id", this.id)),
+		this.lastStoredWarnings = null;
+		return CompletableFuture.runAsync(() -> tryUpdate(WITHDRAW_SETUP, new MapSqlParameterSource("id", this.id)),
 				(task) -> SharedThreads.newThread("setup-stop", task).start());
 	}
 
-	private boolean run(SqlStatement statement, MapSqlParameterSource values) {
+	private boolean tryUpdate(SqlStatement statement, MapSqlParameterSource values) {
 		try {
 			this.jdbc.update(statement, values);
 			return true;
@@ -154,7 +154,7 @@ public final class SetupReport {
 
 	}
 
-	private record Stored(List<Entry> warnings, long at) {
+	private record StoredWarnings(List<Entry> warnings, long at) {
 
 	}
 

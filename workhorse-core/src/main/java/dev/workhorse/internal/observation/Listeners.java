@@ -17,7 +17,7 @@ public final class Listeners {
 
 	private final List<WorkhorseListener> listeners;
 
-	private final Repeats failures = new Repeats();
+	private final Repeats failureLogThrottle = new Repeats();
 
 	public Listeners(List<WorkhorseListener> listeners) {
 		this.listeners = List.copyOf(listeners);
@@ -52,7 +52,7 @@ public final class Listeners {
 					Thread.currentThread().interrupt();
 				}
 				String name = listener.getClass().getName();
-				if (this.failures.count(name + ex.getClass().getName()) == 0) {
+				if (this.failureLogThrottle.count(name + ex.getClass().getName()) == 0) {
 					logger.warn("A listener failed (logged once an hour): {}", name, ex);
 				}
 			}

@@ -16,7 +16,7 @@ public final class Repeats {
 	private static final int MAX_MESSAGES = 1_000;
 
 	/** When each message was last logged in full, by the {@link NodeClock}. */
-	private final Map<String, Repeat> repeats = new LinkedHashMap<>() {
+	private final Map<String, Repeat> repeatsByMessage = new LinkedHashMap<>() {
 
 		@Override
 		protected boolean removeEldestEntry(Map.Entry<String, Repeat> eldest) {
@@ -32,14 +32,14 @@ public final class Repeats {
 	 */
 	public synchronized int count(String name) {
 		long now = NodeClock.nanos();
-		Repeat last = this.repeats.get(name);
+		Repeat last = this.repeatsByMessage.get(name);
 		if (last != null && now - last.since() < LOG_INTERVAL.toNanos()) {
-			this.repeats.put(name, new Repeat(last.since(), last.times() + 1));
+			this.repeatsByMessage.put(name, new Repeat(last.since(), last.times() + 1));
 			return last.times() + 1;
 		}
 		// Remove the entry first, so that it moves to the end of the eviction order.
-		this.repeats.remove(name);
-		this.repeats.put(name, new Repeat(now, 0));
+		this.repeatsByMessage.remove(name);
+		this.repeatsByMessage.put(name, new Repeat(now, 0));
 		return 0;
 	}
 

@@ -83,7 +83,7 @@ record DueJob(String name, JobDefinition job, @Nullable String occurrence, Tick 
 			outcome = OccurrenceOutcome.SKIPPED;
 		}
 		Occurrence occurrence = new Occurrence(name, planned, SqlValues.instantOrNull(row, "previous"), isLate);
-		return new DueJob(name, job.at(planned), OccurrenceText.write(occurrence, runNow), tick, untilNext, outcome,
+		return new DueJob(name, job.withRunAt(planned), OccurrenceText.write(occurrence, runNow), tick, untilNext, outcome,
 				row.getObject("waiting_id", UUID.class));
 	}
 

@@ -21,7 +21,7 @@ public final class ErasureScanner {
 	private final JobScanner scanner;
 
 	public ErasureScanner(CallerTransaction transaction, KeyHasher hasher) {
-		this.scanner = new JobScanner(transaction, hasher, LinkQueries.MAX_WALKED, WordBounds.WIDE);
+		this.scanner = new JobScanner(transaction, hasher, LinkQueries.MAX_TRAVERSED_WORKFLOW_ROWS, WordBounds.WIDE);
 	}
 
 	/**

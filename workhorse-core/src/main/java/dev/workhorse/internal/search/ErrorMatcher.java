@@ -54,7 +54,7 @@ final class ErrorMatcher {
 	TextMatcher.Matches match(List<UUID> ids) {
 		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(ids))
 			.addValue("max_errors", MAX_ERRORS_PER_JOB)
-			.addValue("max_bytes", HeapShare.STATEMENT);
+			.addValue("max_bytes", HeapShare.MAX_STATEMENT_BYTES);
 		Map<UUID, String> matches = new LinkedHashMap<>();
 		List<Boolean> examined = this.transaction.queryMany(READ_SEARCHED_ERRORS, values, (row, index) -> {
 			String field = match(row);

@@ -63,7 +63,7 @@ final class TextMatcher {
 	Matches match(List<UUID> ids) {
 		Map<UUID, String> matches = new LinkedHashMap<>();
 		int examined = 0;
-		while (examined < ids.size() && this.bytesRead < HeapShare.STATEMENT) {
+		while (examined < ids.size() && this.bytesRead < HeapShare.MAX_STATEMENT_BYTES) {
 			List<UUID> slice = ids.subList(examined, Math.min(examined + JOBS_PER_SLICE, ids.size()));
 			Map<UUID, AncestorLink> links = findAncestorLinks(slice);
 			Set<UUID> wanted = new LinkedHashSet<>();
@@ -139,7 +139,7 @@ final class TextMatcher {
 	static <T> T readJobs(SchemaJdbc jdbc, List<UUID> ids, boolean withPayloads, ResultSetExtractor<T> rows) {
 		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(ids))
 			.addValue("with_payloads", withPayloads)
-			.addValue("max_bytes", HeapShare.STATEMENT);
+			.addValue("max_bytes", HeapShare.MAX_STATEMENT_BYTES);
 		return jdbc.extract(READ_SEARCHED_JOBS, values, rows);
 	}
 

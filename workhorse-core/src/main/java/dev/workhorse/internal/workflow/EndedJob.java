@@ -35,7 +35,7 @@ record EndedJob(UUID jobId, @Nullable JobState state, @Nullable UUID newerId, @N
 
 	static List<EndedJob> find(SchemaJdbc jdbc, Collection<UUID> jobIds) {
 		return jdbc.query(FIND_ENDED_JOBS,
-				new MapSqlParameterSource("job_ids", SqlArrays.uuid(jobIds)).addValue("max_bytes", HeapShare.STATEMENT),
+				new MapSqlParameterSource("job_ids", SqlArrays.uuid(jobIds)).addValue("max_bytes", HeapShare.MAX_STATEMENT_BYTES),
 				EndedJob::read);
 	}
 

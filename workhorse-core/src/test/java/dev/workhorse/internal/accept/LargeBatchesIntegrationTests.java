@@ -39,7 +39,7 @@ class LargeBatchesIntegrationTests {
 	private static final String LARGE = "x".repeat(1_000_000);
 
 	/** Enough for a second statement. */
-	private static final int SIZE = HeapShare.STATEMENT / LARGE.length() + 3;
+	private static final int SIZE = HeapShare.MAX_STATEMENT_BYTES / LARGE.length() + 3;
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.unused();

@@ -36,9 +36,9 @@ class DeadlineTests {
 
 	@Test
 	void earlierOfTwoEndsApplies() {
-		assertThat(Deadline.after(HOUR).orAfter(Duration.ZERO).hasPassed()).isTrue();
-		assertThat(Deadline.after(Duration.ZERO).orAfter(HOUR).hasPassed()).isTrue();
-		assertThat(Deadline.after(HOUR).orAfter(HOUR).hasPassed()).isFalse();
+		assertThat(Deadline.after(HOUR).atMostFromNow(Duration.ZERO).hasPassed()).isTrue();
+		assertThat(Deadline.after(Duration.ZERO).atMostFromNow(HOUR).hasPassed()).isTrue();
+		assertThat(Deadline.after(HOUR).atMostFromNow(HOUR).hasPassed()).isFalse();
 	}
 
 }

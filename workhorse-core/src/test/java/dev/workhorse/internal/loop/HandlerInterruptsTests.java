@@ -21,21 +21,21 @@ class HandlerInterruptsTests {
 
 	@Test
 	void interruptIsRecentForHalfAMinute() {
-		assertThat(this.interrupts.areRecent()).isFalse();
+		assertThat(this.interrupts.hasRecentInterrupt()).isFalse();
 		this.interrupts.interrupt(Thread.currentThread());
 		assertThat(Thread.interrupted()).isTrue();
-		assertThat(this.interrupts.areRecent()).isTrue();
+		assertThat(this.interrupts.hasRecentInterrupt()).isTrue();
 		NodeClock.advance(Duration.ofSeconds(31));
-		assertThat(this.interrupts.areRecent()).isFalse();
+		assertThat(this.interrupts.hasRecentInterrupt()).isFalse();
 	}
 
 	@Test
 	void interruptStaysRecentUntilItsHandlerNoticesIt() {
 		this.interrupts.interrupt(Thread.currentThread());
 		NodeClock.advance(Duration.ofMinutes(5));
-		assertThat(this.interrupts.areRecent()).isTrue();
+		assertThat(this.interrupts.hasRecentInterrupt()).isTrue();
 		assertThat(Thread.interrupted()).isTrue();
-		assertThat(this.interrupts.areRecent()).isFalse();
+		assertThat(this.interrupts.hasRecentInterrupt()).isFalse();
 	}
 
 }

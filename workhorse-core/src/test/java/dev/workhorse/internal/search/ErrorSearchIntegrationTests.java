@@ -110,7 +110,7 @@ class ErrorSearchIntegrationTests extends AbstractStoreTests {
 		UUID large = run("call", NOW);
 		database.jdbc()
 			.update("update workhorse.job_outcome set error = error || jsonb_build_object('message', repeat('x', ?)) where job_id = ?",
-					HeapShare.STATEMENT, large);
+					HeapShare.MAX_STATEMENT_BYTES, large);
 		SearchStep first = this.jobs.search(QUOTA, null, 10);
 		assertThat(first.hits()).isEmpty();
 		assertThat(this.jobs.search(QUOTA, first.next(), 10).hits()).extracting(SearchHit::id).containsExactly(older);

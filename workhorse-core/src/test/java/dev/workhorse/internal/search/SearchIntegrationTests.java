@@ -135,7 +135,7 @@ class SearchIntegrationTests extends AbstractRecoveryTests {
 					""");
 		JobSearch children = JobSearch.of(JobFilter.all().ofType("child")).matching("hay").inPayloads();
 		SearchStep first = this.jobs.search(children, null, 100);
-		assertThat(first.hits()).hasSizeBetween(1, HeapShare.STATEMENT / 800_000 + 1);
+		assertThat(first.hits()).hasSizeBetween(1, HeapShare.MAX_STATEMENT_BYTES / 800_000 + 1);
 		assertThat(hits(children, 100)).extracting(SearchHit::id).doesNotHaveDuplicates().hasSize(30);
 	}
 

@@ -119,7 +119,7 @@ class GracefulStopIntegrationTests {
 		// so that the interrupts of earlier tests no longer count
 		this.nodes.pass(Duration.ofMinutes(1));
 		node.stop(Duration.ZERO);
-		assertThat(HandlerInterrupts.SHARED.areRecent()).isTrue();
+		assertThat(HandlerInterrupts.SHARED.hasRecentInterrupt()).isTrue();
 	}
 
 	@ParameterizedTest

@@ -27,9 +27,9 @@ final class LateQueueCauses {
 	private static final SqlStatement FIND_FIRST_READY = SqlStatement.load(LateQueueCauses.class,
 			"find-first-ready.sql");
 
-	static final int MAX_QUEUES = 20;
+	static final int MAX_QUEUES_EXAMINED = 20;
 
-	private final Map<String, List<JobHold>> blockedReasons = new HashMap<>();
+	private final Map<String, List<JobHold>> blockedReasonsByQueue = new HashMap<>();
 
 	private final Jobs jobs;
 
@@ -45,15 +45,15 @@ final class LateQueueCauses {
 		}
 		List<Map.Entry<String, UUID>> first = transaction.query(FIND_FIRST_READY,
 				new MapSqlParameterSource("queues",
-						SqlArrays.text(queues.stream().sorted().limit(MAX_QUEUES).toList())),
+						SqlArrays.text(queues.stream().sorted().limit(MAX_QUEUES_EXAMINED).toList())),
 				(row, index) -> Map.entry(row.getString("queue"),
 						oldest.getOrDefault(row.getString("queue"), row.getObject("job_id", UUID.class))));
 		Map<UUID, List<JobHold>> found = jobs.holds(first.stream().map(Map.Entry::getValue).toList());
-		first.forEach((job) -> this.blockedReasons.put(job.getKey(), found.getOrDefault(job.getValue(), List.of())));
+		first.forEach((job) -> this.blockedReasonsByQueue.put(job.getKey(), found.getOrDefault(job.getValue(), List.of())));
 	}
 
 	List<JobHold> blockedReasons(String queue) {
-		return this.blockedReasons.getOrDefault(queue, List.of());
+		return this.blockedReasonsByQueue.getOrDefault(queue, List.of());
 	}
 
 	String nextStep(String queue) {
@@ -67,8 +67,8 @@ final class LateQueueCauses {
 	// The advice never names a concurrency key, because a key may be personal data.
 	private @Nullable String nextStep(String queue, JobHold reason) {
 		return switch (reason.kind()) {
-			case "rate-limit" -> rateUsedUp(reason, this.jobs.limits(queue).effective().rate());
-			case "rate-limit-per-key" -> rateUsedUp(reason, this.jobs.limits(queue).effective().ratePerKey());
+			case "rate-limit" -> adviceForExhaustedRate(reason, this.jobs.limits(queue).effective().rate());
+			case "rate-limit-per-key" -> adviceForExhaustedRate(reason, this.jobs.limits(queue).effective().ratePerKey());
 			case "total-concurrency", "concurrency-per-key" ->
 				NextStep.LIMIT_REACHED.text(reason.kind(), reason.limit());
 			case "ordered" -> NextStep.ORDERED.text(reason.jobId());
@@ -77,7 +77,7 @@ final class LateQueueCauses {
 	}
 
 	// The rate is null if it was removed after the blocked reason was read.
-	private static @Nullable String rateUsedUp(JobHold reason, QueueLimits.@Nullable Rate rate) {
+	private static @Nullable String adviceForExhaustedRate(JobHold reason, QueueLimits.@Nullable Rate rate) {
 		return (rate != null) ? NextStep.RATE_USED_UP.text(reason.kind(), rate.starts(),
 				rate.period().toString().substring("PT".length()).toLowerCase(Locale.ROOT)) : null;
 	}

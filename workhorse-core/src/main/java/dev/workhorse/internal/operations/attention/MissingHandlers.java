@@ -14,10 +14,10 @@ import dev.workhorse.operations.WorkerNode;
  */
 final class MissingHandlers {
 
-	private final List<WorkerNode> live;
+	private final List<WorkerNode> liveNodes;
 
 	MissingHandlers(List<WorkerNode> nodes) {
-		this.live = nodes.stream().filter(WorkerNode::alive).toList();
+		this.liveNodes = nodes.stream().filter(WorkerNode::alive).toList();
 	}
 
 	String summary(UnhandledType unhandled) {
@@ -26,13 +26,13 @@ final class MissingHandlers {
 	}
 
 	String nextStep(UnhandledType unhandled) {
-		if (this.live.isEmpty()) {
+		if (this.liveNodes.isEmpty()) {
 			return NextStep.NO_WORKER.text();
 		}
 		String type = unhandled.type();
 		List<WorkerNode> handling = nodesHandling(type);
 		if (handling.isEmpty()) {
-			return closestKnownName(type, this.live.stream().map(WorkerNode::types)).map(NextStep.MISSPELT_TYPE::text)
+			return closestKnownName(type, this.liveNodes.stream().map(WorkerNode::types)).map(NextStep.MISSPELT_TYPE::text)
 				.orElse(NextStep.NO_HANDLER.text());
 		}
 		String queue = unhandled.queue();
@@ -42,7 +42,7 @@ final class MissingHandlers {
 	}
 
 	private List<WorkerNode> nodesHandling(String type) {
-		return this.live.stream().filter((node) -> node.types().contains(type)).toList();
+		return this.liveNodes.stream().filter((node) -> node.types().contains(type)).toList();
 	}
 
 	private static Optional<String> closestKnownName(String name, Stream<List<String>> known) {

@@ -39,7 +39,7 @@ final class RecentSuccesses {
 	 * the jobs themselves. If more groups begin to fail at once, an outage is likely, so
 	 * the others are not examined.
 	 */
-	private static final int MAX_NEW_GROUPS = 3;
+	private static final int MAX_NEW_ERROR_GROUPS_EXAMINED = 3;
 
 	private final CallerTransaction transaction;
 
@@ -75,7 +75,7 @@ final class RecentSuccesses {
 		return groups.stream()
 			.filter((group) -> group.firstAt().isAfter(since)
 					&& successesForEachJob * group.jobs() <= MAX_NEIGHBORING_JOBS_SCANNED)
-			.limit(MAX_NEW_GROUPS)
+			.limit(MAX_NEW_ERROR_GROUPS_EXAMINED)
 			.filter((group) -> hasSuccessesAmongNeighboringJobs(group, successesForEachJob * group.jobs(), since))
 			.toList();
 	}

@@ -38,26 +38,26 @@ final class RetryVerdicts {
 	 * A job that has failed this many attempts is reported as an error, even if other
 	 * jobs of its type succeed.
 	 */
-	private static final int ATTEMPTS_REPORTED_AS_ERROR = 5;
+	private static final int MIN_ATTEMPTS_FOR_ERROR = 5;
 
 	/**
 	 * The error groups that have many jobs or a repeatedly failing job, and whose job
 	 * type has too few recent successes.
 	 */
-	private final List<ErrorGroup> withFewSuccesses;
+	private final List<ErrorGroup> groupsWithFewSuccesses;
 
 	/**
-	 * The groups in {@link #withFewSuccesses} whose jobs have only been postponed, for a
+	 * The groups in {@link #groupsWithFewSuccesses} whose jobs have only been postponed, for a
 	 * long time, and whose job type has no recent success.
 	 */
-	private final List<ErrorGroup> withoutSuccess;
+	private final List<ErrorGroup> postponedGroupsWithoutSuccess;
 
 	RetryVerdicts(RecentSuccesses successes, List<ErrorGroup> groups, Instant now) {
-		this.withFewSuccesses = findGroupsWithFewSuccesses(successes, groups, now);
-		List<ErrorGroup> longPostponed = this.withFewSuccesses.stream()
+		this.groupsWithFewSuccesses = findGroupsWithFewSuccesses(successes, groups, now);
+		List<ErrorGroup> longPostponed = this.groupsWithFewSuccesses.stream()
 			.filter((group) -> group.highestAttempt() == 0 && group.firstAt().isBefore(now.minus(LONG_POSTPONEMENT)))
 			.toList();
-		this.withoutSuccess = successes.withTooFewSuccesses(longPostponed,
+		this.postponedGroupsWithoutSuccess = successes.withTooFewSuccesses(longPostponed,
 				(group) -> new ExpectedSuccesses(group.type(), 1, group.firstAt()));
 	}
 
@@ -74,9 +74,9 @@ final class RetryVerdicts {
 	}
 
 	Verdict of(ErrorGroup group) {
-		boolean fewSuccesses = this.withFewSuccesses.contains(group);
-		if (group.highestAttempt() >= ATTEMPTS_REPORTED_AS_ERROR || (group.highestAttempt() > 0 && fewSuccesses)
-				|| this.withoutSuccess.contains(group)) {
+		boolean fewSuccesses = this.groupsWithFewSuccesses.contains(group);
+		if (group.highestAttempt() >= MIN_ATTEMPTS_FOR_ERROR || (group.highestAttempt() > 0 && fewSuccesses)
+				|| this.postponedGroupsWithoutSuccess.contains(group)) {
 			return Verdict.BROKEN;
 		}
 		if (failsRepeatedly(group)) {

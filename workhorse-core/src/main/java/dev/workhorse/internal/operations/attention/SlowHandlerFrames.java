@@ -24,7 +24,7 @@ final class SlowHandlerFrames {
 
 	private final CallerTransaction transaction;
 
-	private @Nullable List<StackFrameCount> places;
+	private @Nullable List<StackFrameCount> frameCounts;
 
 	SlowHandlerFrames(CallerTransaction transaction) {
 		this.transaction = transaction;
@@ -36,8 +36,8 @@ final class SlowHandlerFrames {
 	 * @return a sentence that ends with a space, or an empty string if no frames are
 	 * known
 	 */
-	String of(String queue, @Nullable String type) {
-		Map<String, Long> jobs = all().stream()
+	String describeFrames(String queue, @Nullable String type) {
+		Map<String, Long> jobs = loadFrameCountsOnce().stream()
 			.filter((place) -> place.queue().equals(queue) && (type == null || place.type().equals(type)))
 			.collect(Collectors.groupingBy(StackFrameCount::frames, TreeMap::new,
 					Collectors.summingLong(StackFrameCount::jobs)));
@@ -50,13 +50,13 @@ final class SlowHandlerFrames {
 		return (named.isEmpty()) ? "" : "The handlers are at: " + named + ". ";
 	}
 
-	private List<StackFrameCount> all() {
-		if (this.places == null) {
-			this.places = this.transaction.query(FIND_PLACES, new MapSqlParameterSource(),
+	private List<StackFrameCount> loadFrameCountsOnce() {
+		if (this.frameCounts == null) {
+			this.frameCounts = this.transaction.query(FIND_PLACES, new MapSqlParameterSource(),
 					(row, index) -> new StackFrameCount(row.getString("queue"), row.getString("type"),
 							row.getString("place"), row.getLong("jobs")));
 		}
-		return this.places;
+		return this.frameCounts;
 	}
 
 	private record StackFrameCount(String queue, String type, String frames, long jobs) {

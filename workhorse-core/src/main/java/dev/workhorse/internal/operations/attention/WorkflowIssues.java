@@ -42,7 +42,7 @@ final class WorkflowIssues {
 		if (workflows == 0) {
 			return new Excerpt<>(List.of(), capped);
 		}
-		String summary = FoundIssue.count(workflows, capped)
+		String summary = FoundIssue.formatCount(workflows, capped)
 				+ ((workflows == 1) ? " workflow is stuck" : " workflows are stuck");
 		FoundIssue issue = FoundIssue.error("stuck-workflows", summary, NextStep.STUCK_WORKFLOWS.text())
 			.affecting(workflows, capped);

@@ -70,7 +70,7 @@ public final class BlockedReasons {
 	private List<Row> readReasonRows(Set<UUID> jobIds) {
 		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(jobIds))
 			.addValue("max_scanned", ListedRow.MAX_SCANNED_ROWS)
-			.addValue("max_filter_bytes", HeapShare.PAGE / jobIds.size())
+			.addValue("max_filter_bytes", HeapShare.MAX_PAGE_BYTES / jobIds.size())
 			.addValue("max_batch_candidates", BatchScan.MAX_CANDIDATES);
 		List<Row> rows = new ArrayList<>(
 				this.transaction.queryMany(FIND_HOLDS, values, (row, index) -> Row.read(row, row.getBoolean("ready"))));

@@ -50,7 +50,7 @@ public final class WorkflowGraphs {
 
 	public WorkflowGraphs(CallerTransaction transaction,
 			Function<Collection<UUID>, Map<UUID, List<JobHold>>> blockedReasons) {
-		this(transaction, blockedReasons, LinkQueries.MAX_WALKED, MAX_ROWS);
+		this(transaction, blockedReasons, LinkQueries.MAX_TRAVERSED_WORKFLOW_ROWS, MAX_ROWS);
 	}
 
 	public WorkflowGraphs(CallerTransaction transaction,

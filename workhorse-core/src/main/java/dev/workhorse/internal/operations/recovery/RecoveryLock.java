@@ -47,7 +47,7 @@ final class RecoveryLock {
 		// that has just become live again.
 		jdbc.holdOff("maintenance");
 		return session.allOrNothing(() -> {
-			for (int round = 0; round < RetryRounds.MAX; round++) {
+			for (int round = 0; round < RetryRounds.MAX_ROUNDS_PER_CALL; round++) {
 				try {
 					RecoveryLock lock = new RecoveryLock(jdbc);
 					lock.lockMoreJobs(jobIds);

@@ -102,7 +102,7 @@ public final class Redrives {
 	}
 
 	private RedriveResult redriveUntilConclusive(Session session, UUID jobId, MapSqlParameterSource values) {
-		for (int round = 0; round < RetryRounds.MAX; round++) {
+		for (int round = 0; round < RetryRounds.MAX_ROUNDS_PER_CALL; round++) {
 			RedriveResult answer = createRedriveJobs(session, values).get(0);
 			if (answer.job() != null) {
 				return answer;

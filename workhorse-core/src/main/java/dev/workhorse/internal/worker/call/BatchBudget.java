@@ -21,8 +21,8 @@ public final class BatchBudget {
 	 * @param slots how many batches may run at once
 	 */
 	public BatchBudget(int slots) {
-		this.resultBytes = HeapShare.CALL / slots;
-		this.bytes = Math.min(HeapShare.STATEMENT, this.resultBytes);
+		this.resultBytes = HeapShare.MAX_API_CALL_BYTES / slots;
+		this.bytes = Math.min(HeapShare.MAX_STATEMENT_BYTES, this.resultBytes);
 	}
 
 	public int bytes() {

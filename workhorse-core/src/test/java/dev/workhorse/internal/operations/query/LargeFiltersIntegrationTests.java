@@ -27,7 +27,7 @@ class LargeFiltersIntegrationTests extends AbstractStoreTests {
 
 	@Test
 	void longValueIsShownForOneJobButNotAmongMany() {
-		String text = "x".repeat(HeapShare.PAGE / 1_000 + 2_000);
+		String text = "x".repeat(HeapShare.MAX_PAGE_BYTES / 1_000 + 2_000);
 		handle("match", (payload, job) -> job.awaitEvent("paid",
 				EventMatch.of("paid").where("/id", 7).where("/text", text), String.class));
 		UUID job = run("match", NOW);

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class BatchBudgetTests {
 
 	/** A budget for at least 100 bytes. */
-	private final BatchBudget budget = new BatchBudget(HeapShare.CALL / 100);
+	private final BatchBudget budget = new BatchBudget(HeapShare.MAX_API_CALL_BYTES / 100);
 
 	private final int bytes = this.budget.bytes();
 
@@ -27,7 +27,7 @@ class BatchBudgetTests {
 
 	@Test
 	void payloadsMustAlsoFitIntoOneStatement() {
-		assertThat(new BatchBudget(1).bytes()).isEqualTo(HeapShare.STATEMENT);
+		assertThat(new BatchBudget(1).bytes()).isEqualTo(HeapShare.MAX_STATEMENT_BYTES);
 	}
 
 	@Test

@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 class BatchOverflowIntegrationTests extends AbstractPartsTests {
 
 	/** A budget for one byte of payloads and one of results. */
-	private static final int SLOTS = HeapShare.CALL;
+	private static final int SLOTS = HeapShare.MAX_API_CALL_BYTES;
 
 	@Test
 	void jobsBeyondTheBudgetAreReleasedUncounted() {
@@ -84,7 +84,7 @@ class BatchOverflowIntegrationTests extends AbstractPartsTests {
 	@Test
 	void progressOfAnItemSharesTheMemoryOfItsCall() {
 		Attempt attempt = attempt();
-		attempt.enterThread(Collections.nCopies(HeapShare.CALL / 100, attempt));
+		attempt.enterThread(Collections.nCopies(HeapShare.MAX_API_CALL_BYTES / 100, attempt));
 		attempt.context().progress("1".repeat(90));
 		assertThatExceptionOfType(InvalidRequestException.class)
 			.isThrownBy(() -> attempt.context().progress("1".repeat(200)));
@@ -92,7 +92,7 @@ class BatchOverflowIntegrationTests extends AbstractPartsTests {
 
 	@Test
 	void handlerWaitsForTheDatabaseWhileResultsFillTheMemory() {
-		AttemptResult large = AttemptResult.succeeded(attempt(), "1".repeat(HeapShare.UNRECORDED_RESULTS / 200 + 1),
+		AttemptResult large = AttemptResult.succeeded(attempt(), "1".repeat(HeapShare.MAX_UNRECORDED_RESULT_BYTES / 200 + 1),
 				Duration.ZERO);
 		Collections.nCopies(100, large).forEach(this.recorder::record);
 		Attempt attempt = attempt();

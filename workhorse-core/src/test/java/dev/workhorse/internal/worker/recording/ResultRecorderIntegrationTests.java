@@ -77,7 +77,7 @@ class ResultRecorderIntegrationTests extends AbstractPartsTests {
 
 	@Test
 	void claimsStopWhileUnrecordedResultsTakeTooMuchMemory() {
-		AttemptResult result = AttemptResult.succeeded(attempt(), " ".repeat(HeapShare.UNRECORDED_RESULTS / 200) + "1",
+		AttemptResult result = AttemptResult.succeeded(attempt(), " ".repeat(HeapShare.MAX_UNRECORDED_RESULT_BYTES / 200) + "1",
 				Duration.ZERO);
 		this.recorder.record(result);
 		this.recorder.runOnce();
@@ -90,7 +90,7 @@ class ResultRecorderIntegrationTests extends AbstractPartsTests {
 	@Test
 	void resultThatFillsAStatementGoesAlone() {
 		Attempt large = attempt();
-		this.recorder.record(AttemptResult.succeeded(large, " ".repeat(HeapShare.STATEMENT / 2) + "1", Duration.ZERO));
+		this.recorder.record(AttemptResult.succeeded(large, " ".repeat(HeapShare.MAX_STATEMENT_BYTES / 2) + "1", Duration.ZERO));
 		Attempt small = attempt();
 		this.runner.run(small);
 		this.recorder.runOnce();

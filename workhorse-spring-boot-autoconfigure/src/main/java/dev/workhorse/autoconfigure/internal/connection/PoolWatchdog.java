@@ -155,7 +155,7 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 	}
 
 	void check() throws InterruptedException {
-		if (!this.interrupts.areRecent()) {
+		if (!this.interrupts.hasRecentInterrupt()) {
 			return;
 		}
 		for (HikariDataSource pool : List.copyOf(this.pools)) {

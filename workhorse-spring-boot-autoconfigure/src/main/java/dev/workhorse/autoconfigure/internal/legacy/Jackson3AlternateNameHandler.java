@@ -116,7 +116,7 @@ public final class Jackson3AlternateNameHandler extends DeserializationProblemHa
 
 	@Override
 	public @Nullable Object handleWeirdKey(DeserializationContext context, Class<?> type, String text, String failure) {
-		return (type.isEnum()) ? this.valueCorrector.constant(type, text, NOT_HANDLED) : NOT_HANDLED;
+		return (type.isEnum()) ? this.valueCorrector.findEnumConstant(type, text, NOT_HANDLED) : NOT_HANDLED;
 	}
 
 	@Override
@@ -181,7 +181,7 @@ public final class Jackson3AlternateNameHandler extends DeserializationProblemHa
 				members.put(name, context.bufferAsCopyOfValue(parser));
 				name = parser.nextName();
 			}
-			Jackson3AlternateNameHandler.this.propertyNameMatcher.respell(this.names, members);
+			Jackson3AlternateNameHandler.this.propertyNameMatcher.renameToKnownNames(this.names, members);
 			try (TokenBuffer object = context.bufferForInputBuffering(parser)) {
 				object.writeStartObject();
 				for (Map.Entry<String, TokenBuffer> member : members.entrySet()) {

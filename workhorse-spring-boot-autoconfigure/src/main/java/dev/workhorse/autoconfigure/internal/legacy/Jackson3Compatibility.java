@@ -65,7 +65,7 @@ public final class Jackson3Compatibility extends ValueDeserializerModifier {
 	private EnumAndLocaleCorrector.Rule enumConstantRule(DeserializationConfig config, JavaType type) {
 		AnnotatedClass annotated = config.classIntrospectorInstance().introspectClassAnnotations(type);
 		Enum<?>[] constants = (Enum<?>[]) type.getRawClass().getEnumConstants();
-		return this.valueCorrector.constants(type.getRawClass(),
+		return this.valueCorrector.ruleForEnum(type.getRawClass(),
 				config.getAnnotationIntrospector().findDefaultEnumValue(config, annotated, constants));
 	}
 
