@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import dev.workhorse.JobOptions;
-import dev.workhorse.autoconfigure.internal.StoreSurvey;
+import dev.workhorse.autoconfigure.internal.ParallelStoreQuery;
 import dev.workhorse.autoconfigure.internal.endpoint.store.StoreReport;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.runtime.JobStore;
@@ -50,7 +50,7 @@ final class StoreListWorkload implements Workload {
 		while (node.stores().stream().anyMatch((store) -> store.isStarting() || store.idleFor().toSeconds() < 4)) {
 			TimeUnit.MILLISECONDS.sleep(100);
 		}
-		StoreSurvey<StoreReport> survey = StoreReport.survey(node);
+		ParallelStoreQuery<StoreReport> survey = StoreReport.survey(node);
 		StringBuilder table = new StringBuilder(
 				"| the list of %d stores in one database | ms | CPU ms of the server | stores with a new answer | with issues |%n|---|---|---|---|---|%n"
 					.formatted(stores.all().size()));
@@ -76,11 +76,11 @@ final class StoreListWorkload implements Workload {
 		database.jdbc().execute(OUTAGE.replace("workhorse.", store.name() + "."));
 	}
 
-	private static String measure(String situation, StoreSurvey<StoreReport> survey, BenchmarkDatabase database)
+	private static String measure(String situation, ParallelStoreQuery<StoreReport> survey, BenchmarkDatabase database)
 			throws InterruptedException {
 		Supplier<Duration> serverTime = database.serverTimeFromNow();
 		long start = System.nanoTime();
-		Collection<StoreSurvey.Answer<StoreReport>> answers = survey.answers().values();
+		Collection<ParallelStoreQuery.Answer<StoreReport>> answers = survey.resultsByStore().values();
 		double millis = (System.nanoTime() - start) / 1e6;
 		// as between two updates of the page
 		TimeUnit.SECONDS.sleep(2);

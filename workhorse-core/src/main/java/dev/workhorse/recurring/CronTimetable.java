@@ -33,14 +33,14 @@ final class CronTimetable implements Timetable {
 
 	private final CronExpression cron;
 
-	private final LocalCron local;
+	private final LocalTimeCron localCron;
 
-	private final boolean everyHour;
+	private final boolean matchesEveryHour;
 
 	private CronTimetable(CronExpression cron) {
 		this.cron = cron;
-		this.local = new LocalCron(cron);
-		this.everyHour = this.local.isEveryHour();
+		this.localCron = new LocalTimeCron(cron);
+		this.matchesEveryHour = this.localCron.matchesEveryHour();
 	}
 
 	static CronTimetable parse(String expression) {
@@ -49,16 +49,16 @@ final class CronTimetable implements Timetable {
 			cron = CronExpression.parse(expression);
 		}
 		catch (IllegalArgumentException ex) {
-			throw invalid(expression, describeDefect(expression, ex));
+			throw invalidCronException(expression, describeDefect(expression, ex));
 		}
 		CronTimetable timetable = new CronTimetable(cron);
-		if (timetable.local.next(LocalDateTime.of(2000, 1, 1, 0, 0)) == null) {
-			throw invalid(expression, "which never fires");
+		if (timetable.localCron.next(LocalDateTime.of(2000, 1, 1, 0, 0)) == null) {
+			throw invalidCronException(expression, "which never fires");
 		}
 		return timetable;
 	}
 
-	private static InvalidRequestException invalid(String expression, String defect) {
+	private static InvalidRequestException invalidCronException(String expression, String defect) {
 		return new InvalidRequestException("cron",
 				"second, minute, hour, day of the month, month and day of the week, such as 0 0 6 * * MON-FRI",
 				"'%s', %s".formatted(expression, defect));
@@ -73,7 +73,7 @@ final class CronTimetable implements Timetable {
 			return "which has seven fields; leave out the year";
 		}
 		for (int i = 0; i < fields.length && fields.length == FIELD_COUNT; i++) {
-			if (!isValid(i, fields[i])) {
+			if (!isValidField(i, fields[i])) {
 				return "whose %s '%s' cannot be read%s".formatted(FIELD_NAMES[i], fields[i],
 						(hasWrappingRange(i, fields[i]))
 								? "; split a range that wraps around, as in 22-23,0-2 or FRI-SUN,MON" : "");
@@ -82,7 +82,7 @@ final class CronTimetable implements Timetable {
 		return "which cannot be read: " + ex.getMessage();
 	}
 
-	private static boolean isValid(int index, String field) {
+	private static boolean isValidField(int index, String field) {
 		String[] alone = Collections.nCopies(FIELD_COUNT, "*").toArray(String[]::new);
 		alone[index] = field;
 		return CronExpression.isValidExpression(String.join(" ", alone));
@@ -96,15 +96,15 @@ final class CronTimetable implements Timetable {
 		return RANGE.matcher(field)
 			.results()
 			.anyMatch(
-					(range) -> !isValid(index, range.group()) && isValid(index, range.group(2) + "-" + range.group(1)));
+					(range) -> !isValidField(index, range.group()) && isValidField(index, range.group(2) + "-" + range.group(1)));
 	}
 
 	private static String[] fields(String expression) {
 		return expression.strip().split("\\s+");
 	}
 
-	boolean isEveryHour() {
-		return this.everyHour;
+	boolean matchesEveryHour() {
+		return this.matchesEveryHour;
 	}
 
 	String expression() {
@@ -144,7 +144,7 @@ final class CronTimetable implements Timetable {
 		if (begin != null && from.isBefore(firstLocalTimeAfter(begin))) {
 			from = firstLocalTimeAfter(begin).minusNanos(1);
 		}
-		LocalDateTime next = this.local.next(from);
+		LocalDateTime next = this.localCron.next(from);
 		return (next != null && (end == null || next.isBefore(endOfLocalTimesBefore(end)))) ? next.toInstant(offset)
 				: null;
 	}
@@ -154,7 +154,7 @@ final class CronTimetable implements Timetable {
 	 * daylight saving change.
 	 */
 	private LocalDateTime firstLocalTimeAfter(ZoneOffsetTransition change) {
-		return (this.everyHour || change.isGap()) ? change.getDateTimeAfter() : change.getDateTimeBefore();
+		return (this.matchesEveryHour || change.isGap()) ? change.getDateTimeAfter() : change.getDateTimeBefore();
 	}
 
 	/**
@@ -162,7 +162,7 @@ final class CronTimetable implements Timetable {
 	 * UTC offset of a daylight saving change.
 	 */
 	private LocalDateTime endOfLocalTimesBefore(ZoneOffsetTransition change) {
-		return (this.everyHour || change.isOverlap()) ? change.getDateTimeBefore() : change.getDateTimeAfter();
+		return (this.matchesEveryHour || change.isOverlap()) ? change.getDateTimeBefore() : change.getDateTimeAfter();
 	}
 
 	private static @Nullable Instant earlier(@Nullable Instant one, @Nullable Instant other) {

@@ -27,9 +27,9 @@ public final class Recurrence extends JobOptions<Recurrence> {
 
 	private final @Nullable ZoneId zone;
 
-	private final boolean overlap;
+	private final boolean allowsOverlappingRuns;
 
-	private final boolean catchUp;
+	private final boolean catchesUpMissedRuns;
 
 	private final @Nullable String store;
 
@@ -40,8 +40,8 @@ public final class Recurrence extends JobOptions<Recurrence> {
 		this.timetable = timetable;
 		this.lifetime = lifetime;
 		this.zone = zone;
-		this.overlap = overlap;
-		this.catchUp = catchUp;
+		this.allowsOverlappingRuns = overlap;
+		this.catchesUpMissedRuns = catchUp;
 	}
 
 	/**
@@ -118,7 +118,7 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	}
 
 	private Recurrence with(Lifetime lifetime) {
-		return new Recurrence(given(), this.timetable, lifetime, this.zone, this.overlap, this.catchUp, this.store);
+		return new Recurrence(given(), this.timetable, lifetime, this.zone, this.allowsOverlappingRuns, this.catchesUpMissedRuns, this.store);
 	}
 
 	/**
@@ -143,7 +143,7 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	 * @return a copy with the zone
 	 */
 	public Recurrence zone(ZoneId zone) {
-		return new Recurrence(given(), this.timetable, this.lifetime, zone, this.overlap, this.catchUp, this.store);
+		return new Recurrence(given(), this.timetable, this.lifetime, zone, this.allowsOverlappingRuns, this.catchesUpMissedRuns, this.store);
 	}
 
 	/**
@@ -158,7 +158,7 @@ public final class Recurrence extends JobOptions<Recurrence> {
 			throw new InvalidRequestException("overlap",
 					"false with 'fixedDelay', which waits for the end of each run; use 'every' instead", "true");
 		}
-		return new Recurrence(given(), this.timetable, this.lifetime, this.zone, overlap, this.catchUp, this.store);
+		return new Recurrence(given(), this.timetable, this.lifetime, this.zone, overlap, this.catchesUpMissedRuns, this.store);
 	}
 
 	/**
@@ -172,7 +172,7 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	 * @return a changed copy
 	 */
 	public Recurrence catchUp(boolean catchUp) {
-		return new Recurrence(given(), this.timetable, this.lifetime, this.zone, this.overlap, catchUp, this.store);
+		return new Recurrence(given(), this.timetable, this.lifetime, this.zone, this.allowsOverlappingRuns, catchUp, this.store);
 	}
 
 	/**
@@ -182,7 +182,7 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	 */
 	public Recurrence store(String store) {
 		Bounds.name("store", store);
-		return new Recurrence(given(), this.timetable, this.lifetime, this.zone, this.overlap, this.catchUp, store);
+		return new Recurrence(given(), this.timetable, this.lifetime, this.zone, this.allowsOverlappingRuns, this.catchesUpMissedRuns, store);
 	}
 
 	/**
@@ -198,7 +198,7 @@ public final class Recurrence extends JobOptions<Recurrence> {
 		if (given.fields().contains(JobField.DEADLINE)) {
 			throw new InvalidRequestException("deadline", "left out of a recurring job; use executionTimeout", "set");
 		}
-		return new Recurrence(given, this.timetable, this.lifetime, this.zone, this.overlap, this.catchUp, this.store);
+		return new Recurrence(given, this.timetable, this.lifetime, this.zone, this.allowsOverlappingRuns, this.catchesUpMissedRuns, this.store);
 	}
 
 	/**
@@ -235,7 +235,7 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	 * @return whether the cron expression names an hour
 	 */
 	public boolean namesHour() {
-		return this.timetable instanceof CronTimetable cron && !cron.isEveryHour();
+		return this.timetable instanceof CronTimetable cron && !cron.matchesEveryHour();
 	}
 
 	/**
@@ -291,7 +291,7 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	 * @return whether they may
 	 */
 	public boolean overlap() {
-		return this.overlap;
+		return this.allowsOverlappingRuns;
 	}
 
 	/**
@@ -300,7 +300,7 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	 * @return whether they are
 	 */
 	public boolean catchUp() {
-		return this.catchUp;
+		return this.catchesUpMissedRuns;
 	}
 
 	@Override

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JobStore {
 
-	private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,99}");
+	private static final Pattern VALID_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,99}");
 
 	private final String name;
 
@@ -38,7 +38,7 @@ public final class JobStore {
 	 * @return the store
 	 */
 	public static JobStore named(String name) {
-		if (!NAME.matcher(name).matches()) {
+		if (!VALID_NAME.matcher(name).matches()) {
 			throw new InvalidRequestException("name",
 					"1 to 100 letters, digits, dots, hyphens and underscores, starting with a letter or digit",
 					"'" + PrintableText.of(name) + "'");

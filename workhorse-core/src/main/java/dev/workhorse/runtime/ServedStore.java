@@ -33,7 +33,7 @@ final class ServedStore {
 	 * A job store that is still starting after this time is reported as having a problem,
 	 * because its database may hang.
 	 */
-	private static final Duration MAX_START_DURATION = Duration.ofMinutes(1);
+	private static final Duration SLOW_START_THRESHOLD = Duration.ofMinutes(1);
 
 	final JobStore declaration;
 
@@ -46,31 +46,31 @@ final class ServedStore {
 	 * schema, or {@code null} if there is no conflict. A corrected declaration gets a new
 	 * instance of this class.
 	 */
-	final @Nullable String conflict;
+	final @Nullable String conflictMessage;
 
-	private final long addedAt = NodeClock.nanos();
+	private final long addedAtNanos = NodeClock.nanos();
 
 	private final CountDownLatch firstStartTried = new CountDownLatch(1);
 
-	private final Consumer<ServedStore> checkLocation;
+	private final Consumer<ServedStore> reserveSchema;
 
 	private final ReentrantLock schemaPreparationLock = new ReentrantLock();
 
-	private volatile boolean prepared;
+	private volatile boolean schemaPrepared;
 
 	private volatile boolean started;
 
 	private volatile boolean closed;
 
-	private volatile @Nullable RuntimeException failure;
+	private volatile @Nullable RuntimeException lastStartFailure;
 
 	ServedStore(JobStore declaration, StoreDatabase database, StoreSettings settings, @Nullable String conflict,
-			Consumer<ServedStore> checkLocation) {
-		this.conflict = conflict;
+			Consumer<ServedStore> reserveSchema) {
+		this.conflictMessage = conflict;
 		this.declaration = declaration;
 		this.database = database;
 		this.runtime = new StoreRuntime(settings, database, declaration);
-		this.checkLocation = checkLocation;
+		this.reserveSchema = reserveSchema;
 	}
 
 	String name() {
@@ -81,23 +81,23 @@ final class ServedStore {
 	 * Return the store for a request, and prepare its schema first if that has not
 	 * happened yet.
 	 */
-	StoreRuntime prepared() {
-		if (!this.prepared) {
-			RuntimeException failed = this.failure;
+	StoreRuntime preparedRuntime() {
+		if (!this.schemaPrepared) {
+			RuntimeException failed = this.lastStartFailure;
 			if (failed != null) {
-				throw unavailable(failed);
+				throw unavailableException(failed);
 			}
 			try {
-				prepare();
+				prepareSchemaOnce();
 			}
 			catch (RuntimeException ex) {
-				throw unavailable(ex);
+				throw unavailableException(ex);
 			}
 		}
 		return this.runtime;
 	}
 
-	private JobStoreException unavailable(RuntimeException cause) {
+	private JobStoreException unavailableException(RuntimeException cause) {
 		return new JobStoreException("Job store '%s' is unavailable: %s".formatted(name(), describe(cause)), cause);
 	}
 
@@ -106,9 +106,9 @@ final class ServedStore {
 				: DatabaseFailure.cause(failure);
 	}
 
-	private void prepare() {
-		if (this.conflict != null) {
-			throw new JobStoreException(this.conflict, null);
+	private void prepareSchemaOnce() {
+		if (this.conflictMessage != null) {
+			throw new JobStoreException(this.conflictMessage, null);
 		}
 		try {
 			if (!this.schemaPreparationLock.tryLock(MAX_MIGRATION_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -120,10 +120,10 @@ final class ServedStore {
 			throw new JobStoreException("Interrupted while waiting for its schema", ex);
 		}
 		try {
-			if (!this.prepared) {
-				this.checkLocation.accept(this);
+			if (!this.schemaPrepared) {
+				this.reserveSchema.accept(this);
 				this.runtime.prepareSchema();
-				this.prepared = true;
+				this.schemaPrepared = true;
 			}
 		}
 		finally {
@@ -132,7 +132,7 @@ final class ServedStore {
 	}
 
 	void startInBackground(NodeWorker node, Duration delay) {
-		Future<?> unused = this.database.starts.schedule(() -> {
+		Future<?> unused = this.database.storeStartExecutor.schedule(() -> {
 			if (!this.closed && !start(node)) {
 				startInBackground(node, START_RETRY_DELAY);
 			}
@@ -141,20 +141,20 @@ final class ServedStore {
 
 	boolean start(NodeWorker node) {
 		try {
-			prepare();
+			prepareSchemaOnce();
 			this.runtime.start(node);
-			this.failure = null;
+			this.lastStartFailure = null;
 			this.started = true;
 			if (this.closed) {
 				this.runtime.stopWorker(Duration.ZERO);
-				this.runtime.finishStop(StoreRuntime.finishStopDeadline());
+				this.runtime.finishStop(StoreRuntime.deadlineAfterWorkerStop());
 			}
 		}
 		catch (RuntimeException ex) {
-			if (this.failure == null && !this.closed) {
+			if (this.lastStartFailure == null && !this.closed) {
 				DatabaseFailure.log(logger, "Could not start job store '%s'; retrying".formatted(name()), ex);
 			}
-			this.failure = ex;
+			this.lastStartFailure = ex;
 		}
 		finally {
 			this.firstStartTried.countDown();
@@ -197,26 +197,26 @@ final class ServedStore {
 			this.runtime.finishStop(deadline);
 		}
 		else {
-			this.runtime.endWaits(deadline);
+			this.runtime.stopAwaitingResults(deadline);
 		}
 	}
 
-	@Nullable RuntimeException failure() {
-		return this.failure;
+	@Nullable RuntimeException lastStartFailure() {
+		return this.lastStartFailure;
 	}
 
 	StoreStatus status() {
 		boolean starting = !this.started;
 		return new StoreStatus(name(), this.database.dataSource, starting,
-				(starting) ? startProblem() : this.runtime.problem(), this.runtime.idleFor());
+				(starting) ? startProblem() : this.runtime.workerProblem(), this.runtime.idleFor());
 	}
 
 	private @Nullable String startProblem() {
-		RuntimeException failed = this.failure;
+		RuntimeException failed = this.lastStartFailure;
 		if (failed != null) {
 			return describe(failed);
 		}
-		if (NodeClock.nanos() - this.addedAt <= MAX_START_DURATION.toNanos()) {
+		if (NodeClock.nanos() - this.addedAtNanos <= SLOW_START_THRESHOLD.toNanos()) {
 			return null;
 		}
 		return (isUpgrading()) ? "still upgrading its schema after a minute" : "still starting after a minute";

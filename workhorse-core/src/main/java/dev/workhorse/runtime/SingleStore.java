@@ -23,7 +23,7 @@ final class SingleStore implements Stores {
 	}
 
 	@Override
-	public <T> T route(Class<T> api, Function<StoreRuntime, T> part) {
+	public <T> T routeToCurrentStore(Class<T> api, Function<StoreRuntime, T> part) {
 		return part.apply(this.store);
 	}
 
@@ -50,7 +50,7 @@ final class SingleStore implements Stores {
 	@Override
 	public void stop(Duration grace) {
 		stopWorker(grace);
-		long deadline = StoreRuntime.finishStopDeadline();
+		long deadline = StoreRuntime.deadlineAfterWorkerStop();
 		this.store.finishStop(deadline);
 		this.database.stopNotifications(deadline);
 	}

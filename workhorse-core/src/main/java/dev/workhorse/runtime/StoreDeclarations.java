@@ -56,7 +56,7 @@ final class StoreDeclarations {
 	 * other nodes are dead.
 	 * @param worker this node's worker, {@code null} if the store is not started
 	 */
-	void review(Collection<HandlerDefinition> handlers, @Nullable WorkerPool worker) {
+	void compareStoredWithDeclared(Collection<HandlerDefinition> handlers, @Nullable WorkerPool worker) {
 		UUID restorer = (this.workerEnabled && worker != null && worker.isSteady()) ? worker.id() : null;
 		this.subscriptions.renewLeases(handlers, restorer != null);
 		if (restorer != null) {

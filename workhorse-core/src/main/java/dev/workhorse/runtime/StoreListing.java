@@ -28,8 +28,8 @@ record StoreListing(Set<JobStore> stores, Map<String, String> conflicts) {
 			String schema = settings.schemaOf(store);
 			JobStore other = located.putIfAbsent(new Location(settings.dataSourceOf(store), schema), store);
 			if (other != null) {
-				conflicts.put(other.name(), sameLocation(other, store, schema));
-				conflicts.put(store.name(), sameLocation(other, store, schema));
+				conflicts.put(other.name(), sameLocationMessage(other, store, schema));
+				conflicts.put(store.name(), sameLocationMessage(other, store, schema));
 			}
 			if (!names.add(store.name())) {
 				conflicts.put(store.name(), "Two job stores are named '%s'; list each store once".formatted(store));
@@ -38,7 +38,7 @@ record StoreListing(Set<JobStore> stores, Map<String, String> conflicts) {
 		return new StoreListing(stores, conflicts);
 	}
 
-	static String sameLocation(JobStore first, JobStore second, String schema) {
+	static String sameLocationMessage(JobStore first, JobStore second, String schema) {
 		return "Job stores '%s' and '%s' are both in schema '%s' of one database; give each its own schema or database"
 			.formatted(first, second, schema);
 	}

@@ -20,24 +20,24 @@ final class StoreLocations {
 
 	private final StoreSettings settings;
 
-	private final Predicate<ServedStore> isServed;
+	private final Predicate<ServedStore> isRegistered;
 
 	private final List<SchemaReservation> reservations = new ArrayList<>();
 
-	StoreLocations(StoreSettings settings, Predicate<ServedStore> isServed) {
+	StoreLocations(StoreSettings settings, Predicate<ServedStore> isRegistered) {
 		this.settings = settings;
-		this.isServed = isServed;
+		this.isRegistered = isRegistered;
 	}
 
 	/**
 	 * Reserve a job store's schema for that store, or throw if another store has already
 	 * reserved the same schema of the same database.
 	 */
-	void claim(ServedStore store) {
+	void reserveSchema(ServedStore store) {
 		SchemaReservation claim = new SchemaReservation(store, this.settings.schemaOf(store.declaration),
-				store.database.guard.identify(), cluster(store));
+				store.database.guard.identify(), readPostgresClusterId(store));
 		try {
-			add(claim).forEach(claim::checkAgainst);
+			addAndFindSameNamed(claim).forEach(claim::checkAgainst);
 		}
 		catch (RuntimeException ex) {
 			release(store);
@@ -45,7 +45,7 @@ final class StoreLocations {
 		}
 	}
 
-	private static @Nullable Long cluster(ServedStore store) {
+	private static @Nullable Long readPostgresClusterId(ServedStore store) {
 		try {
 			return store.database.guard.cluster();
 		}
@@ -60,10 +60,10 @@ final class StoreLocations {
 	 * Add a job store's reservation of its schema, and return the reservations of other
 	 * stores that have the same database name and schema name.
 	 */
-	private synchronized List<SchemaReservation> add(SchemaReservation claim) {
+	private synchronized List<SchemaReservation> addAndFindSameNamed(SchemaReservation claim) {
 		release(claim.store());
 		List<SchemaReservation> namesakes = this.reservations.stream()
-			.filter((other) -> claim.hasNamesOf(other) && this.isServed.test(other.store()))
+			.filter((other) -> claim.hasNamesOf(other) && this.isRegistered.test(other.store()))
 			.toList();
 		this.reservations.add(claim);
 		return namesakes;
@@ -82,7 +82,7 @@ final class StoreLocations {
 		void checkAgainst(SchemaReservation earlier) {
 			if (this.database.equals(earlier.database) || hasCurrentDatabaseOf(earlier)) {
 				throw new JobStoreException(
-						StoreListing.sameLocation(earlier.store.declaration, this.store.declaration, this.schema),
+						StoreListing.sameLocationMessage(earlier.store.declaration, this.store.declaration, this.schema),
 						null);
 			}
 		}

@@ -32,18 +32,18 @@ final class StoreRegistry {
 
 	private final StoreSettings settings;
 
-	private final Map<String, ServedStore> stores = new ConcurrentHashMap<>();
+	private final Map<String, ServedStore> storesByName = new ConcurrentHashMap<>();
 
 	private final Map<DataSource, StoreDatabase> databases = new HashMap<>();
 
 	/** Stores that are stopping, and still need their database. */
-	private final Set<ServedStore> closing = new HashSet<>();
+	private final Set<ServedStore> closingStores = new HashSet<>();
 
 	private final Set<CompletableFuture<Void>> pendingStops = ConcurrentHashMap.newKeySet();
 
 	private final StoreLocations locations;
 
-	private final AtomicLong listingCounter = new AtomicLong();
+	private final AtomicLong lastListingNumber = new AtomicLong();
 
 	private Set<String> reportedConflicts = Set.of();
 
@@ -61,23 +61,23 @@ final class StoreRegistry {
 	}
 
 	@Nullable ServedStore find(String name) {
-		return this.stores.get(name);
+		return this.storesByName.get(name);
 	}
 
 	synchronized @Nullable ServedStore findClosing(String name) {
-		return this.closing.stream().filter((store) -> store.name().equals(name)).findAny().orElse(null);
+		return this.closingStores.stream().filter((store) -> store.name().equals(name)).findAny().orElse(null);
 	}
 
 	List<ServedStore> all() {
-		return this.stores.values().stream().sorted(Comparator.comparing(ServedStore::name)).toList();
+		return this.storesByName.values().stream().sorted(Comparator.comparing(ServedStore::name)).toList();
 	}
 
 	void refresh(JobStores declaration) {
-		long listing = this.listingCounter.incrementAndGet();
-		apply(listing, StoreListing.of(declaration.all(), this.settings));
+		long listing = this.lastListingNumber.incrementAndGet();
+		applyListing(listing, StoreListing.of(declaration.all(), this.settings));
 	}
 
-	private synchronized void apply(long listing, StoreListing declared) {
+	private synchronized void applyListing(long listing, StoreListing declared) {
 		if (listing < this.lastAppliedListingNumber || this.stopping) {
 			return;
 		}
@@ -86,11 +86,11 @@ final class StoreRegistry {
 			// Reopen a store that was refused, if its conflict (a duplicate name or
 			// schema) has changed or is gone. A store that was added before a conflict
 			// arose keeps running.
-			boolean conflictChanged = store.conflict != null
-					&& !store.conflict.equals(declared.conflicts().get(store.name()));
+			boolean conflictChanged = store.conflictMessage != null
+					&& !store.conflictMessage.equals(declared.conflicts().get(store.name()));
 			if (conflictChanged || !declared.stores().contains(store.declaration)) {
 				close(store, REMOVAL_GRACE);
-				this.stores.remove(store.name());
+				this.storesByName.remove(store.name());
 			}
 		}
 		for (JobStore store : declared.stores()) {
@@ -115,15 +115,15 @@ final class StoreRegistry {
 		StoreDatabase database = this.databases.computeIfAbsent(this.settings.dataSourceOf(declared),
 				(source) -> (this.stopped) ? StoreDatabase.withoutWorker(source)
 						: StoreDatabase.ofDeclaredStores(this.settings, source));
-		ServedStore store = new ServedStore(declared, database, this.settings, conflict, this.locations::claim);
-		this.stores.put(store.name(), store);
+		ServedStore store = new ServedStore(declared, database, this.settings, conflict, this.locations::reserveSchema);
+		this.storesByName.put(store.name(), store);
 		if (this.node != null) {
 			start(store, this.node);
 		}
 	}
 
 	private void start(ServedStore store, NodeWorker node) {
-		if (!this.settings.manual || !store.start(node)) {
+		if (!this.settings.manualMode || !store.start(node)) {
 			store.startInBackground(node, Duration.ZERO);
 		}
 	}
@@ -132,7 +132,7 @@ final class StoreRegistry {
 		if (this.stopped) {
 			// Discard the job stores that requests opened while the node was stopped,
 			// because they lack the worker's connection pool.
-			this.stores.clear();
+			this.storesByName.clear();
 			this.databases.clear();
 			this.stopped = false;
 		}
@@ -166,16 +166,16 @@ final class StoreRegistry {
 	}
 
 	private void close(ServedStore store, Duration grace) {
-		this.closing.add(store);
+		this.closingStores.add(store);
 		stopInBackground(() -> {
-			long deadline = StoreRuntime.finishStopDeadline();
+			long deadline = StoreRuntime.deadlineAfterWorkerStop();
 			try {
 				store.stopWorker(grace);
-				deadline = StoreRuntime.finishStopDeadline();
+				deadline = StoreRuntime.deadlineAfterWorkerStop();
 				store.finishStop(deadline);
 			}
 			finally {
-				for (StoreDatabase unused : forget(store)) {
+				for (StoreDatabase unused : forgetAndFindUnusedDatabases(store)) {
 					unused.close(deadline);
 				}
 			}
@@ -193,17 +193,17 @@ final class StoreRegistry {
 	/**
 	 * Forget a store that has stopped, and return the databases that are no longer used.
 	 */
-	private synchronized List<StoreDatabase> forget(ServedStore store) {
-		this.closing.remove(store);
-		if (this.stopping && this.closing.isEmpty()) {
+	private synchronized List<StoreDatabase> forgetAndFindUnusedDatabases(ServedStore store) {
+		this.closingStores.remove(store);
+		if (this.stopping && this.closingStores.isEmpty()) {
 			// Clear the job stores only after the last one has stopped, because until
 			// then a running handler could still enqueue in any of them.
-			this.stores.clear();
+			this.storesByName.clear();
 		}
 		this.locations.release(store);
 		List<StoreDatabase> unused = new ArrayList<>(this.databases.values());
-		this.stores.values().forEach((other) -> unused.remove(other.database));
-		this.closing.forEach((other) -> unused.remove(other.database));
+		this.storesByName.values().forEach((other) -> unused.remove(other.database));
+		this.closingStores.forEach((other) -> unused.remove(other.database));
 		this.databases.values().removeAll(unused);
 		return unused;
 	}

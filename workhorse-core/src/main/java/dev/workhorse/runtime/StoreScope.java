@@ -24,7 +24,7 @@ record StoreScope(JobStores stores, String name) implements WorkhorseInterceptor
 	/**
 	 * Whether this thread runs a handler of the store.
 	 */
-	static boolean isHandling(String store) {
+	static boolean isRunningHandlerOf(String store) {
 		return store.equals(storeOfRunningHandler.get());
 	}
 
@@ -35,7 +35,7 @@ record StoreScope(JobStores stores, String name) implements WorkhorseInterceptor
 		MDC.put(StoreLoops.MDC_KEY, this.name);
 		storeOfRunningHandler.set(this.name);
 		try {
-			return call(proceed);
+			return callAsTenant(proceed);
 		}
 		finally {
 			storeOfRunningHandler.remove();
@@ -48,7 +48,7 @@ record StoreScope(JobStores stores, String name) implements WorkhorseInterceptor
 		return aroundAttempt(jobs.get(0), Map.of(), proceed);
 	}
 
-	<T> T call(Callable<T> work) throws Exception {
+	<T> T callAsTenant(Callable<T> work) throws Exception {
 		return this.stores.callIn(this.name, () -> {
 			String current = this.stores.current();
 			if (!this.name.equals(current)) {

@@ -38,8 +38,8 @@ final class StoreWatch extends Loop {
 	protected Duration round() {
 		Map<String, Integer> stuck = new HashMap<>();
 		for (ServedStore store : this.registry.all()) {
-			store.runtime.noteActivity();
-			store.runtime.stuckHandlers().forEach((queue, handlers) -> stuck.merge(queue, handlers, Integer::sum));
+			store.runtime.markActiveIfPollingNeeded();
+			store.runtime.stuckHandlersByQueue().forEach((queue, handlers) -> stuck.merge(queue, handlers, Integer::sum));
 		}
 		this.node.replaceSlots(stuck);
 		return INTERVAL;

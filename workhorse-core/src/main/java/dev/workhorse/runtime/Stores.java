@@ -16,7 +16,7 @@ interface Stores {
 	/**
 	 * Return an implementation of an interface that calls the current store.
 	 */
-	<T> T route(Class<T> api, Function<StoreRuntime, T> part);
+	<T> T routeToCurrentStore(Class<T> api, Function<StoreRuntime, T> part);
 
 	StoreRuntime current();
 

@@ -44,12 +44,12 @@ public final class Workhorse {
 	private static final Logger logger = LoggerFactory.getLogger(Workhorse.class);
 
 	static {
-		NodeSetups.register((workhorse) -> ((Workhorse) workhorse).setups);
+		NodeSetups.register((workhorse) -> ((Workhorse) workhorse).nodeSetups);
 	}
 
 	private final Stores stores;
 
-	private final NodeSetups setups;
+	private final NodeSetups nodeSetups;
 
 	private final Queue queue;
 
@@ -61,7 +61,7 @@ public final class Workhorse {
 
 	private final Workflows workflows;
 
-	private final Function<Collection<HandlerDefinition>, WorkerSettings> worker;
+	private final Function<Collection<HandlerDefinition>, WorkerSettings> workerSettingsForHandlers;
 
 	private final Supplier<Map<String, HandlerDefinition>> allHandlers;
 
@@ -81,19 +81,19 @@ public final class Workhorse {
 		StoreSettings settings = new StoreSettings(configuration);
 		this.stores = (settings.stores != null) ? new DeclaredStores(settings.stores, settings)
 				: new SingleStore(settings);
-		this.setups = new NodeSetups(settings.warnings, () -> this.stores.current().setups());
-		this.worker = configuration.workerSettingsForHandlers();
-		this.handlers = configuration.knownHandlers();
+		this.nodeSetups = new NodeSetups(settings.warnings, () -> this.stores.current().listNodeSetups());
+		this.workerSettingsForHandlers = configuration.workerSettingsForHandlers();
+		this.handlers = configuration.directlyAddedHandlers();
 		this.allHandlers = configuration.allHandlers();
-		this.queue = route(Queue.class, StoreRuntime::queue);
-		this.conductor = route(Conductor.class, StoreRuntime::conductor);
-		this.jobs = route(Jobs.class, StoreRuntime::jobs);
-		this.recurringJobs = route(RecurringJobs.class, StoreRuntime::recurringJobs);
-		this.workflows = route(Workflows.class, StoreRuntime::workflows);
+		this.queue = routeToCurrentStore(Queue.class, StoreRuntime::queue);
+		this.conductor = routeToCurrentStore(Conductor.class, StoreRuntime::conductor);
+		this.jobs = routeToCurrentStore(Jobs.class, StoreRuntime::jobs);
+		this.recurringJobs = routeToCurrentStore(RecurringJobs.class, StoreRuntime::recurringJobs);
+		this.workflows = routeToCurrentStore(Workflows.class, StoreRuntime::workflows);
 	}
 
-	private <T> T route(Class<T> api, Function<StoreRuntime, T> part) {
-		return this.stores.route(api, part);
+	private <T> T routeToCurrentStore(Class<T> api, Function<StoreRuntime, T> part) {
+		return this.stores.routeToCurrentStore(api, part);
 	}
 
 	/**
@@ -205,7 +205,7 @@ public final class Workhorse {
 			if (this.node == null) {
 				logger.info("Starting Workhorse {} with schema version {}", Release.VERSION, JobSchema.VERSION);
 				this.handlers = this.allHandlers.get();
-				NodeWorker started = new NodeWorker(this.worker.apply(this.handlers.values()), this.handlers,
+				NodeWorker started = new NodeWorker(this.workerSettingsForHandlers.apply(this.handlers.values()), this.handlers,
 						timer.get());
 				this.stores.start(started);
 				this.node = started;
@@ -288,7 +288,7 @@ public final class Workhorse {
 	 * @throws dev.workhorse.JobStoreException if there is no such store
 	 */
 	public WorkerStatus workerStatus(String store) {
-		return declaredStores().named(store).workerStatus(this.handlers.keySet());
+		return declaredStores().runtimeOf(store).workerStatus(this.handlers.keySet());
 	}
 
 	/**

@@ -17,15 +17,15 @@ public final class SignalOptions {
 
 	private final @Nullable Audit audit;
 
-	private final boolean discardable;
+	private final boolean discardIfUnreadable;
 
-	private final boolean refusable;
+	private final boolean refuseIfUnreadable;
 
-	private SignalOptions(@Nullable EnqueueKey key, @Nullable Audit audit, boolean discardable, boolean refusable) {
+	private SignalOptions(@Nullable EnqueueKey key, @Nullable Audit audit, boolean discardIfUnreadable, boolean refuseIfUnreadable) {
 		this.key = key;
 		this.audit = audit;
-		this.discardable = discardable;
-		this.refusable = refusable;
+		this.discardIfUnreadable = discardIfUnreadable;
+		this.refuseIfUnreadable = refuseIfUnreadable;
 	}
 
 	/**
@@ -54,7 +54,7 @@ public final class SignalOptions {
 	 * @return new options
 	 */
 	public SignalOptions audit(Audit audit) {
-		return new SignalOptions(this.key, audit, this.discardable, this.refusable);
+		return new SignalOptions(this.key, audit, this.discardIfUnreadable, this.refuseIfUnreadable);
 	}
 
 	/**
@@ -67,7 +67,7 @@ public final class SignalOptions {
 	 * @return new options
 	 */
 	public SignalOptions discardIfUnreadable() {
-		return new SignalOptions(this.key, this.audit, true, this.refusable);
+		return new SignalOptions(this.key, this.audit, true, this.refuseIfUnreadable);
 	}
 
 	/**
@@ -89,7 +89,7 @@ public final class SignalOptions {
 	 * @return {@code true} after {@link #refuseIfUnreadable()}
 	 */
 	public boolean isRefusable() {
-		return this.refusable;
+		return this.refuseIfUnreadable;
 	}
 
 	/**
@@ -97,7 +97,7 @@ public final class SignalOptions {
 	 * @return {@code true} after {@link #discardIfUnreadable()}
 	 */
 	public boolean isDiscardable() {
-		return this.discardable;
+		return this.discardIfUnreadable;
 	}
 
 	/**
@@ -119,19 +119,19 @@ public final class SignalOptions {
 	@Override
 	public boolean equals(@Nullable Object other) {
 		return other instanceof SignalOptions options && Objects.equals(this.key, options.key)
-				&& Objects.equals(this.audit, options.audit) && this.discardable == options.discardable
-				&& this.refusable == options.refusable;
+				&& Objects.equals(this.audit, options.audit) && this.discardIfUnreadable == options.discardIfUnreadable
+				&& this.refuseIfUnreadable == options.refuseIfUnreadable;
 	}
 
 	@Override
 	public int hashCode() {
-		return Objects.hash(this.key, this.audit, this.discardable, this.refusable);
+		return Objects.hash(this.key, this.audit, this.discardIfUnreadable, this.refuseIfUnreadable);
 	}
 
 	@Override
 	public String toString() {
 		return "SignalOptions[key=%s, audit=%s, discardable=%s, refusable=%s]".formatted(this.key, this.audit,
-				this.discardable, this.refusable);
+				this.discardIfUnreadable, this.refuseIfUnreadable);
 	}
 
 }

@@ -19,7 +19,7 @@ import org.slf4j.MDC;
  */
 final class MdcInterceptor implements WorkhorseInterceptor {
 
-	private static final String PREFIX = "mdc.";
+	private static final String TRACE_CONTEXT_KEY_PREFIX = "mdc.";
 
 	private final List<String> keys;
 
@@ -48,7 +48,7 @@ final class MdcInterceptor implements WorkhorseInterceptor {
 		for (String key : this.keys) {
 			String value = MDC.get(key);
 			if (value != null) {
-				values.put(PREFIX + key, value);
+				values.put(TRACE_CONTEXT_KEY_PREFIX + key, value);
 			}
 		}
 		return values;
@@ -61,7 +61,7 @@ final class MdcInterceptor implements WorkhorseInterceptor {
 	@Override
 	public <T> T aroundAttempt(JobContext job, Map<String, String> traceContext, Callable<T> proceed) throws Exception {
 		for (String key : this.keys) {
-			String value = traceContext.get(PREFIX + key);
+			String value = traceContext.get(TRACE_CONTEXT_KEY_PREFIX + key);
 			if (value != null) {
 				MDC.put(key, value);
 			}

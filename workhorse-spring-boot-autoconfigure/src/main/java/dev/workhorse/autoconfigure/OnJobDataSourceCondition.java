@@ -28,15 +28,15 @@ final class OnJobDataSourceCondition extends AnyNestedCondition {
 	 * The application has an ordinary {@code DataSource}.
 	 */
 	@ConditionalOnBean(DataSource.class)
-	static final class Ordinary {
+	static final class OnOrdinaryDataSource {
 
 	}
 
 	/**
 	 * The application has a {@link WorkhorseDataSource}.
 	 */
-	@Conditional(AnnotatedCondition.class)
-	static final class Annotated {
+	@Conditional(AnnotatedDataSourceCondition.class)
+	static final class OnAnnotatedDataSource {
 
 	}
 
@@ -44,7 +44,7 @@ final class OnJobDataSourceCondition extends AnyNestedCondition {
 	 * Matches if a {@code DataSource} bean has the {@link WorkhorseDataSource}
 	 * annotation. The check creates no bean.
 	 */
-	static final class AnnotatedCondition implements Condition {
+	static final class AnnotatedDataSourceCondition implements Condition {
 
 		@Override
 		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {

@@ -20,11 +20,11 @@ final class WorkhorseLifecycle implements SmartLifecycle, DisposableBean {
 
 	private final Workhorse workhorse;
 
-	private final Duration grace;
+	private final Duration shutdownGrace;
 
-	WorkhorseLifecycle(Workhorse workhorse, Duration grace) {
+	WorkhorseLifecycle(Workhorse workhorse, Duration shutdownGrace) {
 		this.workhorse = workhorse;
-		this.grace = grace;
+		this.shutdownGrace = shutdownGrace;
 	}
 
 	@Override
@@ -41,7 +41,7 @@ final class WorkhorseLifecycle implements SmartLifecycle, DisposableBean {
 	// spring.lifecycle.timeout-per-shutdown-phase does not cut the grace period short.
 	@Override
 	public void stop() {
-		this.workhorse.stopWorker(this.grace);
+		this.workhorse.stopWorker(this.shutdownGrace);
 	}
 
 	@Override
@@ -53,7 +53,7 @@ final class WorkhorseLifecycle implements SmartLifecycle, DisposableBean {
 	// stop here as well.
 	@Override
 	public void destroy() {
-		this.workhorse.stop(this.grace);
+		this.workhorse.stop(this.shutdownGrace);
 	}
 
 }

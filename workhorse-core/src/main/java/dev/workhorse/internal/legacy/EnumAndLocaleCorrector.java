@@ -86,7 +86,7 @@ public final class EnumAndLocaleCorrector {
 
 	Object logAndReturnCorrection(@Nullable Object read, Object meant) {
 		if (!meant.equals(read)) {
-			this.log.once("Read a stored {} in the form that the other Jackson version writes",
+			this.log.logOnce("Read a stored {} in the form that the other Jackson version writes",
 					meant.getClass().getName());
 		}
 		return meant;

@@ -27,7 +27,7 @@ public final class CodecFailures {
 				segments.collect(Collectors.joining()).replaceFirst("^\\.", ""), cause);
 	}
 
-	public static String segment(@Nullable String name, int index) {
+	public static String pathSegment(@Nullable String name, int index) {
 		return (name != null) ? "." + name : "[" + index + "]";
 	}
 

@@ -16,17 +16,17 @@ public final class CodecLog {
 
 	private static final Logger logger = LoggerFactory.getLogger(PayloadCodec.class);
 
-	private final Set<List<Object>> logged = ConcurrentHashMap.newKeySet();
+	private final Set<List<Object>> loggedMessageKeys = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * Log a message, unless it has been logged with the same first argument.
 	 */
-	public void once(String format, Object... arguments) {
-		onceFor(arguments[0], format, arguments);
+	public void logOnce(String format, Object... arguments) {
+		logOncePerSubject(arguments[0], format, arguments);
 	}
 
-	public void onceFor(Object subject, String format, Object... arguments) {
-		if (this.logged.add(List.of(format, subject))) {
+	public void logOncePerSubject(Object subject, String format, Object... arguments) {
+		if (this.loggedMessageKeys.add(List.of(format, subject))) {
 			logger.info(format, arguments);
 		}
 	}

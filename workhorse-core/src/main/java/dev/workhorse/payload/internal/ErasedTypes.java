@@ -25,18 +25,18 @@ public final class ErasedTypes {
 	 */
 	public static final Object OMIT_TYPE_IDS = new Object();
 
-	private static final Set<JsonTypeInfo.As> WRAPPERS = EnumSet.of(JsonTypeInfo.As.WRAPPER_OBJECT,
+	private static final Set<JsonTypeInfo.As> WRAPPER_INCLUSIONS = EnumSet.of(JsonTypeInfo.As.WRAPPER_OBJECT,
 			JsonTypeInfo.As.WRAPPER_ARRAY);
 
 	private final SetupWarnings warnings = SetupWarnings.shared();
 
 	public static boolean canLoseTypeId(JsonTypeInfo.@Nullable Value typeInfo) {
 		return typeInfo != null && (typeInfo.getInclusionType() == JsonTypeInfo.As.PROPERTY
-				|| WRAPPERS.contains(typeInfo.getInclusionType()));
+				|| WRAPPER_INCLUSIONS.contains(typeInfo.getInclusionType()));
 	}
 
 	public boolean canWriteTypeIdOrWarn(Class<?> type, JsonTypeInfo.As inclusion) {
-		if (WRAPPERS.contains(inclusion)) {
+		if (WRAPPER_INCLUSIONS.contains(inclusion)) {
 			this.warnings.reportOnce(SetupWarning.PAYLOAD_LOSS, type.getName(),
 					"{} is stored without its type id inside a generic value, so it cannot be read back as that class. "
 							+ "Put it into a record that declares its type, or use @JsonTypeInfo(include = PROPERTY)",

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Jackson2ErasedTypes extends BeanSerializerModifier {
 
-	private final ErasedTypes erased = new ErasedTypes();
+	private final ErasedTypes erasedTypes = new ErasedTypes();
 
 	@Override
 	public JsonSerializer<?> modifySerializer(SerializationConfig config, BeanDescription bean,
@@ -38,7 +38,7 @@ public final class Jackson2ErasedTypes extends BeanSerializerModifier {
 		JsonTypeInfo.Value typeInfo = config.getAnnotationIntrospector()
 			.findPolymorphicTypeInfo(config, bean.getClassInfo());
 		if (ErasedTypes.canLoseTypeId(typeInfo) && serializer instanceof BeanSerializerBase plain) {
-			return new TypedSerializer(plain, bean.getType(), null);
+			return new TypeIdWritingSerializer(plain, bean.getType(), null);
 		}
 		return serializer;
 	}
@@ -70,7 +70,7 @@ public final class Jackson2ErasedTypes extends BeanSerializerModifier {
 	 * A serializer that writes the polymorphic type id of a value even when Jackson would
 	 * serialize the value without it.
 	 */
-	private final class TypedSerializer extends JsonSerializer<Object>
+	private final class TypeIdWritingSerializer extends JsonSerializer<Object>
 			implements ContextualSerializer, ResolvableSerializer {
 
 		private final BeanSerializerBase plain;
@@ -79,7 +79,7 @@ public final class Jackson2ErasedTypes extends BeanSerializerModifier {
 
 		private final @Nullable TypeSerializer typeId;
 
-		TypedSerializer(BeanSerializerBase plain, JavaType type, @Nullable TypeSerializer typeId) {
+		TypeIdWritingSerializer(BeanSerializerBase plain, JavaType type, @Nullable TypeSerializer typeId) {
 			this.plain = plain;
 			this.type = type;
 			this.typeId = typeId;
@@ -95,7 +95,7 @@ public final class Jackson2ErasedTypes extends BeanSerializerModifier {
 				throws JsonMappingException {
 			JsonSerializer<?> contextual = this.plain.createContextual(context, property);
 			if (isErased(property) && contextual instanceof BeanSerializerBase bean) {
-				return new TypedSerializer(bean, this.type,
+				return new TypeIdWritingSerializer(bean, this.type,
 						withPrefixedPropertyName(bean, context.findTypeSerializer(this.type)));
 			}
 			return contextual;
@@ -104,7 +104,7 @@ public final class Jackson2ErasedTypes extends BeanSerializerModifier {
 		@Override
 		public void serialize(Object value, JsonGenerator generator, SerializerProvider context) throws IOException {
 			if (this.typeId == null || context.getAttribute(ErasedTypes.OMIT_TYPE_IDS) != null
-					|| !Jackson2ErasedTypes.this.erased.canWriteTypeIdOrWarn(this.type.getRawClass(),
+					|| !Jackson2ErasedTypes.this.erasedTypes.canWriteTypeIdOrWarn(this.type.getRawClass(),
 							this.typeId.getTypeInclusion())) {
 				this.plain.serialize(value, generator, context);
 			}

@@ -26,7 +26,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
  * {@link WorkhorseHealthContributorAutoConfiguration} does on Spring Boot 4.
  */
 @AutoConfiguration(after = WorkhorseAutoConfiguration.class)
-@ConditionalOnClass(name = Boot3HealthIndicator.INDICATOR)
+@ConditionalOnClass(name = Boot3HealthIndicator.INDICATOR_CLASS_NAME)
 @ConditionalOnBean(Workhorse.class)
 @Conditional(Boot3HealthAutoConfiguration.IndicatorEnabled.class)
 @ImportRuntimeHints(Boot3HealthIndicator.Hints.class)

@@ -27,9 +27,9 @@ import org.springframework.util.ClassUtils;
  */
 final class Boot3HealthIndicator<T> implements FactoryBean<T> {
 
-	static final String INDICATOR = "org.springframework.boot.actuate.health.HealthIndicator";
+	static final String INDICATOR_CLASS_NAME = "org.springframework.boot.actuate.health.HealthIndicator";
 
-	private static final String HEALTH = "org.springframework.boot.actuate.health.Health";
+	private static final String HEALTH_CLASS_NAME = "org.springframework.boot.actuate.health.Health";
 
 	private static final Logger logger = LoggerFactory.getLogger(Boot3HealthIndicator.class);
 
@@ -41,13 +41,13 @@ final class Boot3HealthIndicator<T> implements FactoryBean<T> {
 
 	@Override
 	public Class<?> getObjectType() {
-		return load(INDICATOR);
+		return load(INDICATOR_CLASS_NAME);
 	}
 
 	@Override
 	@SuppressWarnings("unchecked")
 	public T getObject() {
-		Class<?> indicator = load(INDICATOR);
+		Class<?> indicator = load(INDICATOR_CLASS_NAME);
 		return (T) Proxy.newProxyInstance(indicator.getClassLoader(), new Class<?>[] { indicator },
 				new IndicatorInvocationHandler(this.health.get()));
 	}
@@ -80,7 +80,7 @@ final class Boot3HealthIndicator<T> implements FactoryBean<T> {
 		private Object check() throws ReflectiveOperationException {
 			Map<String, Object> details = new LinkedHashMap<>();
 			String status = status(details);
-			Object builder = load(HEALTH).getMethod("status", String.class).invoke(null, status);
+			Object builder = load(HEALTH_CLASS_NAME).getMethod("status", String.class).invoke(null, status);
 			builder.getClass().getMethod("withDetails", Map.class).invoke(builder, details);
 			return builder.getClass().getMethod("build").invoke(builder);
 		}
@@ -107,8 +107,8 @@ final class Boot3HealthIndicator<T> implements FactoryBean<T> {
 
 		@Override
 		public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
-			hints.proxies().registerJdkProxy(TypeReference.of(INDICATOR));
-			for (String type : new String[] { INDICATOR, HEALTH, HEALTH + "$Builder" }) {
+			hints.proxies().registerJdkProxy(TypeReference.of(INDICATOR_CLASS_NAME));
+			for (String type : new String[] { INDICATOR_CLASS_NAME, HEALTH_CLASS_NAME, HEALTH_CLASS_NAME + "$Builder" }) {
 				hints.reflection().registerType(TypeReference.of(type), MemberCategory.INVOKE_PUBLIC_METHODS);
 			}
 		}

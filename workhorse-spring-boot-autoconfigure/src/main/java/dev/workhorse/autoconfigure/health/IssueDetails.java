@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 import dev.workhorse.autoconfigure.internal.AllIssues;
-import dev.workhorse.autoconfigure.internal.AllIssues.InStore;
+import dev.workhorse.autoconfigure.internal.AllIssues.StoreIssue;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.QueuePause;
 import dev.workhorse.operations.UnhandledType;
@@ -25,11 +25,11 @@ final class IssueDetails {
 
 	private static final int MAX_RECURRING_JOBS = 10;
 
-	private final List<InStore> issues;
+	private final List<StoreIssue> issues;
 
-	private final AllIssues.@Nullable Found found;
+	private final AllIssues.@Nullable Snapshot found;
 
-	IssueDetails(AllIssues.@Nullable Found found) {
+	IssueDetails(AllIssues.@Nullable Snapshot found) {
 		this.found = found;
 		this.issues = (found != null) ? found.issues() : List.of();
 	}
@@ -41,37 +41,37 @@ final class IssueDetails {
 		}
 		details.accept("issueCount", this.issues.size());
 		details.accept("issues",
-				this.issues.stream().limit(MAX_ISSUES).map((each) -> withStore(each, describe(each.issue()))).toList());
+				this.issues.stream().limit(MAX_ISSUES).map((each) -> prefixWithStoreName(each, describe(each.issue()))).toList());
 		details.accept("unhandledTypes", this.issues.stream().flatMap(IssueDetails::unhandledTypes).toList());
-		details.accept("pausedQueues", describeDetails(QueuePause.class, IssueDetails::describe).toList());
-		details.accept("recurringJobs", recurringJobs().limit(MAX_RECURRING_JOBS * countStores()).toList());
+		details.accept("pausedQueues", describeIssuesOfType(QueuePause.class, IssueDetails::describe).toList());
+		details.accept("recurringJobs", describeRecurringJobIssues().limit(MAX_RECURRING_JOBS * countStoresWithIssues()).toList());
 		details.accept("vacuumHeldBackBy",
-				describeDetails(VacuumBlocker.class, (blocker) -> blocker.description() + " since " + blocker.since())
+				describeIssuesOfType(VacuumBlocker.class, (blocker) -> blocker.description() + " since " + blocker.since())
 					.toList());
 	}
 
-	private long countStores() {
-		return this.issues.stream().map(InStore::store).distinct().count();
+	private long countStoresWithIssues() {
+		return this.issues.stream().map(StoreIssue::store).distinct().count();
 	}
 
-	private <T> Stream<String> describeDetails(Class<T> type, Function<T, String> describe) {
+	private <T> Stream<String> describeIssuesOfType(Class<T> type, Function<T, String> describe) {
 		return this.issues.stream()
-			.flatMap((each) -> each.issue().details(type).map(describe).map((text) -> withStore(each, text)).stream());
+			.flatMap((each) -> each.issue().details(type).map(describe).map((text) -> prefixWithStoreName(each, text)).stream());
 	}
 
-	private Stream<String> recurringJobs() {
+	private Stream<String> describeRecurringJobIssues() {
 		return this.issues.stream()
 			.flatMap((each) -> each.issue()
 				.details(RecurringJob.class)
-				.map((job) -> withStore(each, describe(job, each.issue())))
+				.map((job) -> prefixWithStoreName(each, describe(job, each.issue())))
 				.stream());
 	}
 
-	private static String withStore(InStore found, String text) {
+	private static String prefixWithStoreName(StoreIssue found, String text) {
 		return (found.store() != null) ? found.store() + ": " + text : text;
 	}
 
-	private static Stream<Object> unhandledTypes(InStore found) {
+	private static Stream<Object> unhandledTypes(StoreIssue found) {
 		String store = found.store();
 		return found.issue()
 			.details(UnhandledType.class)

@@ -15,7 +15,7 @@ import dev.workhorse.operations.QueueCount;
  */
 public final class CappedStates {
 
-	private static final int MAX_READY_QUEUES = 1_000;
+	private static final int MAX_COUNTED_READY_QUEUES = 1_000;
 
 	private CappedStates() {
 	}
@@ -36,7 +36,7 @@ public final class CappedStates {
 				capped.addAll(together);
 			}
 		}
-		if (counts.stream().filter((count) -> count.state() == JobState.READY).count() >= MAX_READY_QUEUES) {
+		if (counts.stream().filter((count) -> count.state() == JobState.READY).count() >= MAX_COUNTED_READY_QUEUES) {
 			capped.add(JobState.READY);
 		}
 		return capped;

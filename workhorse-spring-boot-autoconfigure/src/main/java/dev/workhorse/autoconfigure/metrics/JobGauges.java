@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import dev.workhorse.autoconfigure.internal.BoundedTagValues;
 import dev.workhorse.autoconfigure.internal.CappedStates;
-import dev.workhorse.autoconfigure.internal.TagNames;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.JobStatistics;
@@ -38,7 +38,7 @@ final class JobGauges {
 
 	private static final Duration MIN_TIME_WITHOUT_SUCCESS = Duration.ofHours(1);
 
-	private final TagNames queueTagNames = new TagNames();
+	private final BoundedTagValues queueTagNames = new BoundedTagValues();
 
 	private final Gauge issues;
 
@@ -234,7 +234,7 @@ final class JobGauges {
 	}
 
 	private Tags queueTags(StoreSnapshot store, String name) {
-		return store.tags().and("queue", this.queueTagNames.tag(name));
+		return store.tags().and("queue", this.queueTagNames.tagValueFor(name));
 	}
 
 	private boolean isStale() {
@@ -272,7 +272,7 @@ final class JobGauges {
 		// so that sums stay correct.
 		private Tags row(Tags tags) {
 			Tags row = (this.seen.size() < MAX_SERIES_PER_GAUGE || this.seen.contains(tags)) ? tags
-					: Tags.of(tags.stream().map((tag) -> Tag.of(tag.getKey(), TagNames.OTHER)).toList());
+					: Tags.of(tags.stream().map((tag) -> Tag.of(tag.getKey(), BoundedTagValues.OTHER)).toList());
 			this.seen.add(row);
 			return row;
 		}

@@ -7,7 +7,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import dev.workhorse.autoconfigure.internal.TagNames;
+import dev.workhorse.autoconfigure.internal.BoundedTagValues;
 import dev.workhorse.observation.DependentOutcome;
 import dev.workhorse.observation.RequestOutcome;
 import dev.workhorse.observation.WorkhorseListener;
@@ -32,11 +32,11 @@ final class WorkhorseMetrics implements WorkhorseListener {
 
 	private final MeterRegistry registry;
 
-	private final TagNames typeTagNames = new TagNames();
+	private final BoundedTagValues typeTagNames = new BoundedTagValues();
 
-	private final TagNames queueTagNames = new TagNames();
+	private final BoundedTagValues queueTagNames = new BoundedTagValues();
 
-	private final TagNames eventTagNames = new TagNames();
+	private final BoundedTagValues eventTagNames = new BoundedTagValues();
 
 	private final Map<Tags, AtomicInteger> timedOutHandlerCounts = new ConcurrentHashMap<>();
 
@@ -69,13 +69,13 @@ final class WorkhorseMetrics implements WorkhorseListener {
 
 	private void incrementCounter(String name, String description, EnqueueDecided decided) {
 		incrementCounter(name, description, 1, "mode", decided.mode().label(), "outcome", decided.outcome().label(), "queue",
-				this.queueTagNames.tag(decided.queue()), "type", this.typeTagNames.tag(decided.type()));
+				this.queueTagNames.tagValueFor(decided.queue()), "type", this.typeTagNames.tagValueFor(decided.type()));
 	}
 
 	@Override
 	public void onEmit(EmitDecided decided) {
 		incrementCounter("workhorse.emit", "Decisions on events", 1, "outcome", decided.outcome().label(), "event",
-				this.eventTagNames.tag(decided.event()));
+				this.eventTagNames.tagValueFor(decided.event()));
 	}
 
 	@Override
@@ -97,11 +97,11 @@ final class WorkhorseMetrics implements WorkhorseListener {
 
 	@Override
 	public void onOccurrence(OccurrenceDecided decided) {
-		String type = this.typeTagNames.tag(decided.type());
+		String type = this.typeTagNames.tagValueFor(decided.type());
 		incrementCounter("workhorse.occurrences", "Runs of recurring jobs that were due", 1, "outcome", decided.outcome().label(),
-				"queue", this.queueTagNames.tag(decided.queue()), "type", type);
+				"queue", this.queueTagNames.tagValueFor(decided.queue()), "type", type);
 		timer("workhorse.occurrences.late", "How long recurring jobs had been due when their job was created", "queue",
-				this.queueTagNames.tag(decided.queue()), "type", type)
+				this.queueTagNames.tagValueFor(decided.queue()), "type", type)
 			.record(decided.late());
 	}
 
@@ -187,8 +187,8 @@ final class WorkhorseMetrics implements WorkhorseListener {
 
 	@Override
 	public void onDependentDecided(UUID jobId, String queue, String type, DependentOutcome outcome) {
-		String queueTag = this.queueTagNames.tag(queue);
-		String typeTag = this.typeTagNames.tag(type);
+		String queueTag = this.queueTagNames.tagValueFor(queue);
+		String typeTag = this.typeTagNames.tagValueFor(type);
 		counter("workhorse.dependents", "Dependent jobs and callbacks whose wait ended", "outcome", outcome.label(),
 				"queue", queueTag, "type", typeTag)
 			.increment();

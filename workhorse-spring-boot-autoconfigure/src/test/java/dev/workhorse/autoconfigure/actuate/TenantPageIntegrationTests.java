@@ -106,7 +106,7 @@ class TenantPageIntegrationTests {
 			lock.execute("begin; lock table globex.checkpoint");
 			assertThat(browser.awaitText("Slow to answer")).contains("2 of 3 stores need attention; ");
 			assertThat(HealthDetails.of(this.workhorse)).containsEntry("issuesAsOf", "not read yet");
-			assertThat(new AllIssues(this.workhorse).find().missingStores()).isPositive();
+			assertThat(new AllIssues(this.workhorse).readAndCache().missingStores()).isPositive();
 			lock.execute("rollback");
 		}
 	}

@@ -48,7 +48,7 @@ class SharedIssuesIntegrationTests {
 				Polling.await("the gauge").until(() -> registry.find("workhorse.issues").gauge() != null);
 				assertThat(registry.get("workhorse.issues").gauge().value()).isEqualTo(1);
 
-				issues.find();
+				issues.readAndCache();
 				assertThat(health.health().getDetails()).containsEntry("issueCount", 2);
 			});
 	}

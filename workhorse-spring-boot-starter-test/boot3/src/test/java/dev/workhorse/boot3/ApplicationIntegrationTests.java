@@ -124,7 +124,7 @@ class ApplicationIntegrationTests {
 			.allSatisfy((file) -> assertThat(node.text("/actuator/workhorse" + file)).isNotEmpty());
 		assertThat(node.get("/actuator/workhorse/page/app.js", MediaType.ALL).getHeaders().getContentType())
 			.hasToString("text/javascript");
-		assertThat(node.text("/actuator/workhorse/page/" + PageLibraries.NAME)).contains("preact");
+		assertThat(node.text("/actuator/workhorse/page/" + PageLibraries.SCRIPT_FILE_NAME)).contains("preact");
 		assertThat(node.post("/actuator/workhorse/page/digest", "{\"scope\": \"default\", \"key\": \"k\"}"))
 			.contains("digest");
 	}

@@ -48,10 +48,10 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 
 	private static final Logger logger = LoggerFactory.getLogger(PoolWatchdog.class);
 
-	private static final boolean HIKARI_BUG_POSSIBLE = WorkerConnections.HIKARI && Runtime.version().feature() >= 21
+	private static final boolean HIKARI_BUG_POSSIBLE = WorkerConnections.HIKARI_PRESENT && Runtime.version().feature() >= 21
 			&& isAffectedHikariVersion(hikariVersion());
 
-	private static final long INTERVAL_MILLIS = 100;
+	private static final long CHECK_INTERVAL_MILLIS = 100;
 
 	/**
 	 * How many checks in a row must find the pool stuck. Checking several times gives a
@@ -140,8 +140,8 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 		try {
 			while (true) {
 				try {
-					Thread.sleep(INTERVAL_MILLIS);
-					check();
+					Thread.sleep(CHECK_INTERVAL_MILLIS);
+					evictFromStuckPools();
 				}
 				catch (RuntimeException | Error ex) {
 					// Ignore the failure, because the next check follows shortly. Logging
@@ -154,12 +154,12 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 		}
 	}
 
-	void check() throws InterruptedException {
+	void evictFromStuckPools() throws InterruptedException {
 		if (!this.interrupts.hasRecentInterrupt()) {
 			return;
 		}
 		for (HikariDataSource pool : List.copyOf(this.pools)) {
-			new Pool(pool).evictIfStuck();
+			new WatchedPool(pool).evictIfStuck();
 		}
 	}
 
@@ -172,7 +172,7 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 	 * Wraps one HikariCP pool. HikariCP is optional, so its types must not appear in the
 	 * method signatures of the enclosing bean.
 	 */
-	private record Pool(HikariDataSource source) {
+	private record WatchedPool(HikariDataSource source) {
 
 		void evictIfStuck() throws InterruptedException {
 			if (!isHandingOver() || mayBeInMemoryDatabase()) {
@@ -182,7 +182,7 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 			CountDownLatch ran = new CountDownLatch(1);
 			virtualThreads.execute(ran::countDown);
 			for (int i = 0; i < CHECKS_BEFORE_EVICTION; i++) {
-				if (ran.await(INTERVAL_MILLIS, TimeUnit.MILLISECONDS) || !isHandingOver()) {
+				if (ran.await(CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS) || !isHandingOver()) {
 					return;
 				}
 			}

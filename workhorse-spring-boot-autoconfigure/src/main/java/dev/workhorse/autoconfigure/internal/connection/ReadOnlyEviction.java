@@ -22,13 +22,13 @@ final class ReadOnlyEviction implements SQLExceptionOverride {
 	 * The minimum time between evictions, which limits reconnects while the address still
 	 * resolves to the read-only server.
 	 */
-	private static final Duration INTERVAL = Duration.ofSeconds(1);
+	private static final Duration MIN_EVICTION_INTERVAL = Duration.ofSeconds(1);
 
 	private final HikariDataSource pool;
 
 	private final @Nullable SQLExceptionOverride applicationOverride;
 
-	private final AtomicLong nextEvictionAt = new AtomicLong(System.nanoTime());
+	private final AtomicLong nextEvictionAtNanos = new AtomicLong(System.nanoTime());
 
 	ReadOnlyEviction(HikariDataSource pool, @Nullable SQLExceptionOverride applicationOverride) {
 		this.pool = pool;
@@ -37,17 +37,17 @@ final class ReadOnlyEviction implements SQLExceptionOverride {
 
 	@java.lang.Override
 	public SQLExceptionOverride.Override adjudicate(SQLException failure) {
-		if (READ_ONLY_TRANSACTION.equals(failure.getSQLState()) && isDue()) {
+		if (READ_ONLY_TRANSACTION.equals(failure.getSQLState()) && tryClaimEviction()) {
 			this.pool.getHikariPoolMXBean().softEvictConnections();
 		}
 		return (this.applicationOverride != null) ? this.applicationOverride.adjudicate(failure)
 				: SQLExceptionOverride.Override.CONTINUE_EVICT;
 	}
 
-	private boolean isDue() {
-		long due = this.nextEvictionAt.get();
+	private boolean tryClaimEviction() {
+		long due = this.nextEvictionAtNanos.get();
 		long now = System.nanoTime();
-		return now - due >= 0 && this.nextEvictionAt.compareAndSet(due, now + INTERVAL.toNanos());
+		return now - due >= 0 && this.nextEvictionAtNanos.compareAndSet(due, now + MIN_EVICTION_INTERVAL.toNanos());
 	}
 
 }

@@ -45,10 +45,10 @@ final class ReservePool extends HikariDataSource implements ConnectionReserve {
 	private static final Set<Class<?>> PASS_THROUGH_PROXY_TYPES = Set.of(LazyConnectionDataSourceProxy.class,
 			TransactionAwareDataSourceProxy.class);
 
-	private final HikariDataSource application;
+	private final HikariDataSource applicationPool;
 
 	private ReservePool(HikariDataSource application) {
-		this.application = application;
+		this.applicationPool = application;
 	}
 
 	/**
@@ -75,13 +75,13 @@ final class ReservePool extends HikariDataSource implements ConnectionReserve {
 	// The application may have replaced its credentials since the start.
 	@Override
 	public Credentials getCredentials() {
-		return this.application.getCredentials();
+		return this.applicationPool.getCredentials();
 	}
 
 	@Override
 	public @Nullable Connection takeIfExhausted() {
-		HikariPoolMXBean pool = this.application.getHikariPoolMXBean();
-		if (pool == null || pool.getActiveConnections() < this.application.getMaximumPoolSize()) {
+		HikariPoolMXBean pool = this.applicationPool.getHikariPoolMXBean();
+		if (pool == null || pool.getActiveConnections() < this.applicationPool.getMaximumPoolSize()) {
 			return null;
 		}
 		try {

@@ -18,7 +18,7 @@ import org.springframework.util.ClassUtils;
 public final class WorkerConnections implements SmartLifecycle, AutoCloseable {
 
 	/** Whether HikariCP is on the class path. */
-	static final boolean HIKARI = ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource",
+	static final boolean HIKARI_PRESENT = ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource",
 			WorkerConnections.class.getClassLoader());
 
 	private final DataSource applicationDataSource;
@@ -44,7 +44,7 @@ public final class WorkerConnections implements SmartLifecycle, AutoCloseable {
 	 * @return the connections
 	 */
 	public static WorkerConnections of(DataSource application, WorkhorseProperties.Worker properties) {
-		if (!HIKARI || properties.connections() == 0) {
+		if (!HIKARI_PRESENT || properties.connections() == 0) {
 			return new WorkerConnections(application, null);
 		}
 		return new WorkerConnections(application, WorkerPoolFactory.derive(application, properties));

@@ -80,7 +80,7 @@ public final class Jackson3FinalFields extends ValueDeserializerModifier {
 				&& serializesToStoredValue(initial, stored, property.getType())) {
 			return (isEmptyAndImmutable(initial)) ? stored : initial;
 		}
-		this.log.once("Set the final field {} to its stored value. To keep the constructor's, mark it @JsonIgnore",
+		this.log.logOnce("Set the final field {} to its stored value. To keep the constructor's, mark it @JsonIgnore",
 				property.getMember().getFullName());
 		return stored;
 	}

@@ -1,6 +1,6 @@
 package dev.workhorse.autoconfigure.internal.payload;
 
-import dev.workhorse.payload.internal.LostDigits;
+import dev.workhorse.payload.internal.DecimalPrecisionCheck;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.BeanDescription;
@@ -11,12 +11,12 @@ import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.deser.jdk.NumberDeserializers.NumberDeserializer;
 
 /**
- * Passes the decimals that Jackson 3 reads into a {@code Number} to {@link LostDigits},
+ * Passes the decimals that Jackson 3 reads into a {@code Number} to {@link DecimalPrecisionCheck},
  * which checks whether precision was lost.
  */
 final class Jackson3DecimalPrecisionCheck extends ValueDeserializerModifier {
 
-	private final LostDigits lostDigitsCheck = new LostDigits();
+	private final DecimalPrecisionCheck lostDigitsCheck = new DecimalPrecisionCheck();
 
 	@Override
 	public ValueDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription.Supplier bean,
@@ -30,8 +30,8 @@ final class Jackson3DecimalPrecisionCheck extends ValueDeserializerModifier {
 		public Object deserialize(JsonParser parser, DeserializationContext context) {
 			Object number = super.deserialize(parser, context);
 			if (number instanceof Double read && parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT)
-					&& parser.getStringLength() > LostDigits.SAFE_DIGITS) {
-				Jackson3DecimalPrecisionCheck.this.lostDigitsCheck.check(parser.currentName(), parser.getString(), read);
+					&& parser.getStringLength() > DecimalPrecisionCheck.MAX_EXACT_DOUBLE_DIGITS) {
+				Jackson3DecimalPrecisionCheck.this.lostDigitsCheck.warnIfDigitsLost(parser.currentName(), parser.getString(), read);
 			}
 			return number;
 		}

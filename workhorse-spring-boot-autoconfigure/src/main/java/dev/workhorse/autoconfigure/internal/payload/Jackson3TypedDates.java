@@ -1,7 +1,7 @@
 package dev.workhorse.autoconfigure.internal.payload;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
-import dev.workhorse.payload.internal.TypedDates;
+import dev.workhorse.payload.internal.InvalidDateCheck;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -23,7 +23,7 @@ import tools.jackson.databind.util.TokenBuffer;
 
 /**
  * Makes Jackson 3's built-in date and time deserializers reject invalid input that they
- * would otherwise adjust, see {@link TypedDates}. The application's own deserializers are
+ * would otherwise adjust, see {@link InvalidDateCheck}. The application's own deserializers are
  * not changed.
  */
 final class Jackson3TypedDates extends SimpleModule {
@@ -43,7 +43,7 @@ final class Jackson3TypedDates extends SimpleModule {
 		@Override
 		public ValueDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription.Supplier bean,
 				ValueDeserializer<?> deserializer) {
-			return (TypedDates.isDateOrTimeType(bean.getBeanClass())
+			return (InvalidDateCheck.isDateOrTimeType(bean.getBeanClass())
 					&& deserializer.getClass().getName().startsWith("tools.jackson."))
 							? new ExactDateDeserializer(deserializer, JsonFormat.Value.empty()) : deserializer;
 		}
@@ -95,15 +95,15 @@ final class Jackson3TypedDates extends SimpleModule {
 			String text = (parser.hasToken(JsonToken.VALUE_STRING) || parser.hasToken(JsonToken.VALUE_NUMBER_INT))
 					? parser.getString() : "";
 			Object value = super.deserialize(parser, context);
-			if (value == null || this.format.isLenient() || !TypedDates.isDateOrTimeType(handledType())
-					|| TypedDates.isExact(text, value, () -> dateFormat(context), (other) -> read(other, context))) {
+			if (value == null || this.format.isLenient() || !InvalidDateCheck.isDateOrTimeType(handledType())
+					|| InvalidDateCheck.valueMatchesText(text, value, () -> dateFormat(context), (other) -> read(other, context))) {
 				return value;
 			}
 			return context.reportInputMismatch(this, "\"%s\" is not a valid %s", text, handledType().getSimpleName());
 		}
 
-		private TypedDates.Format dateFormat(DeserializationContext context) {
-			return TypedDates.dateFormat(this.format, context.getLocale(), context.getConfig().getDateFormat(),
+		private InvalidDateCheck.Format dateFormat(DeserializationContext context) {
+			return InvalidDateCheck.dateFormat(this.format, context.getLocale(), context.getConfig().getDateFormat(),
 					context.getTimeZone());
 		}
 

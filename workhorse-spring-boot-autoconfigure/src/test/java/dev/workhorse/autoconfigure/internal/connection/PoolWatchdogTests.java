@@ -77,7 +77,7 @@ class PoolWatchdogTests {
 		given(this.counts.getIdleConnections())
 			.willAnswer((call) -> new VirtualThreadTaskExecutor().submit(() -> 1).get());
 		this.watchdog.watch(this.pool);
-		this.watchdog.check();
+		this.watchdog.evictFromStuckPools();
 		then(this.counts).should(never()).softEvictConnections();
 	}
 
@@ -152,7 +152,7 @@ class PoolWatchdogTests {
 				});
 			}
 			Polling.await("busy carriers").until(() -> busy.get() == carriers);
-			this.watchdog.check();
+			this.watchdog.evictFromStuckPools();
 		}
 		finally {
 			checked.set(true);

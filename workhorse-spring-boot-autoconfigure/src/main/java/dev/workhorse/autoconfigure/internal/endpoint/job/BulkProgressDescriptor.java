@@ -28,12 +28,12 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * the response to the preparation
  */
 public record BulkProgressDescriptor(UUID id, String action, long total, long relatives, long applied, long askedToStop,
-		long skipped, long ineligible, boolean done, List<Effect> consequences) implements OperationResponseBody {
+		long skipped, long ineligible, boolean done, List<SideEffect> consequences) implements OperationResponseBody {
 
 	public static BulkProgressDescriptor of(BulkProgress progress) {
 		return new BulkProgressDescriptor(progress.id(), progress.kind().label(), progress.total(),
 				progress.relatives(), progress.applied(), progress.askedToStop(), progress.skipped(),
-				progress.ineligible(), progress.isDone(), progress.consequences().stream().map(Effect::of).toList());
+				progress.ineligible(), progress.isDone(), progress.consequences().stream().map(SideEffect::of).toList());
 	}
 
 	/**
@@ -45,10 +45,10 @@ public record BulkProgressDescriptor(UUID id, String action, long total, long re
 	 * @param types some of their types
 	 * @param jobId the oldest of them
 	 */
-	public record Effect(String kind, long jobs, List<String> types, UUID jobId) {
+	public record SideEffect(String kind, long jobs, List<String> types, UUID jobId) {
 
-		static Effect of(Consequence consequence) {
-			return new Effect(consequence.kind(), consequence.jobs(), consequence.types(), consequence.jobId());
+		static SideEffect of(Consequence consequence) {
+			return new SideEffect(consequence.kind(), consequence.jobs(), consequence.types(), consequence.jobId());
 		}
 
 	}

@@ -24,42 +24,42 @@ import org.jspecify.annotations.Nullable;
  */
 final class DiagnosisView {
 
-	private static final int MAX_ERRORS = 25;
+	private static final int MAX_ERRORS_SHOWN = 25;
 
 	private DiagnosisView() {
 	}
 
-	static @Nullable ExtendedDescriptor find(Jobs jobs, UUID id, ValueMasker values) {
+	static @Nullable ExtendedDescriptor find(Jobs jobs, UUID id, ValueMasker masker) {
 		return jobs.find(id)
-			.flatMap((job) -> jobs.diagnose(id).map((diagnosis) -> of(job, diagnosis, jobs, values)))
+			.flatMap((job) -> jobs.diagnose(id).map((diagnosis) -> of(job, diagnosis, jobs, masker)))
 			.orElse(null);
 	}
 
-	private static ExtendedDescriptor of(JobDetails job, JobDiagnosis diagnosis, Jobs jobs, ValueMasker values) {
-		return JobDescriptors.details(job, diagnosis.steps().items(), diagnosis.timeline().items(), MAX_ERRORS, values)
+	private static ExtendedDescriptor of(JobDetails job, JobDiagnosis diagnosis, Jobs jobs, ValueMasker masker) {
+		return JobDescriptors.details(job, diagnosis.steps().items(), diagnosis.timeline().items(), MAX_ERRORS_SHOWN, masker)
 			.with("erasure", job.erasure())
 			.with("stepsCapped", diagnosis.steps().capped())
 			.with("timelineCapped", diagnosis.timeline().capped())
 			.with("node", diagnosis.node())
-			.with("holds", BlockedReasons.describe(diagnosis.holds(), values))
+			.with("holds", BlockedReasons.describe(diagnosis.holds(), masker))
 			.with("failedAttempts",
-					diagnosis.failedAttempts().items().stream().map((failure) -> Failure.of(failure, values)).toList())
-			.with("log", Log.of(diagnosis.log(), values))
+					diagnosis.failedAttempts().items().stream().map((failure) -> Failure.of(failure, masker)).toList())
+			.with("log", Log.of(diagnosis.log(), masker))
 			.with("spans", diagnosis.spans().items().stream().map(Span::of).toList())
 			.with("spansCapped", diagnosis.spans().capped())
-			.with("children", Children.of(diagnosis, jobs, values));
+			.with("children", Children.of(diagnosis, jobs, masker));
 	}
 
 	// All log lines are sanitized under the key "error.log", so a SanitizingFunction that
 	// masks the logs of failed attempts also masks all other job logs.
-	private static List<String> masked(List<String> lines, ValueMasker values) {
-		return lines.stream().map((line) -> String.valueOf(values.text("error.log", line))).toList();
+	private static List<String> masked(List<String> lines, ValueMasker masker) {
+		return lines.stream().map((line) -> String.valueOf(masker.maskText("error.log", line))).toList();
 	}
 
 	private record Log(int attempt, List<String> lines, long droppedLines) {
 
-		static @Nullable Log of(@Nullable JobLog log, ValueMasker values) {
-			return (log != null) ? new Log(log.attempt(), masked(log.lines(), values), log.droppedLines()) : null;
+		static @Nullable Log of(@Nullable JobLog log, ValueMasker masker) {
+			return (log != null) ? new Log(log.attempt(), masked(log.lines(), masker), log.droppedLines()) : null;
 		}
 
 	}
@@ -67,9 +67,9 @@ final class DiagnosisView {
 	private record Failure(int attempt, Instant at, @Nullable String node, @Nullable String cause, List<String> log,
 			long droppedLines) {
 
-		static Failure of(FailedAttempt failure, ValueMasker values) {
+		static Failure of(FailedAttempt failure, ValueMasker masker) {
 			return new Failure(failure.attempt(), failure.at(), failure.node(), failure.cause(),
-					masked(failure.log(), values), failure.droppedLines());
+					masked(failure.log(), masker), failure.droppedLines());
 		}
 
 	}
@@ -87,14 +87,14 @@ final class DiagnosisView {
 	private record Children(Map<String, Long> counts, long retrying, boolean countsCapped, List<Child> items,
 			boolean capped) {
 
-		static Children of(JobDiagnosis diagnosis, Jobs jobs, ValueMasker values) {
+		static Children of(JobDiagnosis diagnosis, Jobs jobs, ValueMasker masker) {
 			Map<String, Long> counts = new LinkedHashMap<>();
 			diagnosis.childCounts().forEach((state, count) -> counts.put(state.label(), count));
 			long total = counts.values().stream().mapToLong(Long::longValue).sum();
 			List<ChildJob> shown = diagnosis.children().items();
-			BlockedReasons reasons = BlockedReasons.find(jobs, shown.stream().map(ChildJob::id).toList(), values);
+			BlockedReasons reasons = BlockedReasons.find(jobs, shown.stream().map(ChildJob::id).toList(), masker);
 			return new Children(counts, diagnosis.retryingChildren(), total >= Jobs.COUNT_LIMIT,
-					shown.stream().map((child) -> Child.of(child, reasons, values)).toList(),
+					shown.stream().map((child) -> Child.of(child, reasons, masker)).toList(),
 					diagnosis.children().capped());
 		}
 
@@ -103,9 +103,9 @@ final class DiagnosisView {
 	private record Child(UUID id, String name, String state, @Nullable String errorType, @Nullable Object errorMessage,
 			List<BlockedReasons.BlockedReason> holds) {
 
-		static Child of(ChildJob child, BlockedReasons reasons, ValueMasker values) {
+		static Child of(ChildJob child, BlockedReasons reasons, ValueMasker masker) {
 			return new Child(child.id(), child.name(), child.state().label(), child.errorType(),
-					values.text("error.message", child.errorMessage()), reasons.of(child.id()));
+					masker.maskText("error.message", child.errorMessage()), reasons.of(child.id()));
 		}
 
 	}

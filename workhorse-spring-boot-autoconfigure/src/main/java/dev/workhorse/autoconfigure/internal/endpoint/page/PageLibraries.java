@@ -18,12 +18,12 @@ import org.springframework.util.function.SingletonSupplier;
 public final class PageLibraries {
 
 	/** The file name under which the operator page loads the script. */
-	public static final String NAME = "libraries.js";
+	public static final String SCRIPT_FILE_NAME = "libraries.js";
 
 	/** The media type of the script. */
 	public static final String CONTENT_TYPE = "text/javascript;charset=UTF-8";
 
-	private final SingletonSupplier<byte[]> script = SingletonSupplier.of(PageLibraries::assemble);
+	private final SingletonSupplier<byte[]> script = SingletonSupplier.of(PageLibraries::assembleScript);
 
 	public byte[] script() {
 		return this.script.obtain();
@@ -33,7 +33,7 @@ public final class PageLibraries {
 		return WorkhorsePage.etag(new ByteArrayResource(script()));
 	}
 
-	private static byte[] assemble() {
+	private static byte[] assembleScript() {
 		String preact = "META-INF/resources/webjars/preact/" + version("org.webjars.npm/preact");
 		String htm = "META-INF/resources/_static/htm/" + version("org.mvnpm/htm");
 		// The UMD builds expect 'this' to be the global object, but it is undefined in a

@@ -30,19 +30,19 @@ public final class PageRequestHandler {
 	 * The path at which the operator page requests the digest (shortened hash) of an
 	 * idempotency key or other job key.
 	 */
-	public static final String DIGEST = "digest";
+	public static final String KEY_DIGEST_PATH = "digest";
 
 	/**
 	 * The path at which the operator page requests Spring Security's CSRF token, which
 	 * each action must send.
 	 */
-	public static final String CSRF = "csrf";
+	public static final String CSRF_TOKEN_PATH = "csrf";
 
 	/**
 	 * A path that does nothing. The operator page posts to it to learn whether the
 	 * security rules allow the user to run actions.
 	 */
-	public static final String ACCESS = "access";
+	public static final String ACCESS_CHECK_PATH = "access";
 
 	/**
 	 * The header that carries the URL-encoded JSON body of a request for a key's digest
@@ -71,22 +71,22 @@ public final class PageRequestHandler {
 	 * {@code key}
 	 * @return a JSON object with the {@code digest}, or with an {@code error}
 	 */
-	public byte[] digest(@Nullable String store, byte[] body) {
+	public byte[] keyDigestResponse(@Nullable String store, byte[] body) {
 		if (!this.workhorse.hasStores()) {
-			return digest(body);
+			return keyDigestResponse(body);
 		}
 		if (store == null) {
 			return json(Map.of("error", "'store' must name one of the job stores that /stores lists"));
 		}
 		try {
-			return this.workhorse.inStore(store, () -> digest(body));
+			return this.workhorse.inStore(store, () -> keyDigestResponse(body));
 		}
 		catch (JobStoreException ex) {
 			return json(Map.of("error", String.valueOf(ex.getMessage())));
 		}
 	}
 
-	private byte[] digest(byte[] body) {
+	private byte[] keyDigestResponse(byte[] body) {
 		try {
 			JsonNode request = mapper.readTree(body);
 			String scope = request.path("scope").asText("");
@@ -106,9 +106,9 @@ public final class PageRequestHandler {
 		return (!live.isEmpty()) ? live.get(0).digest() : this.jobs.explain(scope, key).digest();
 	}
 
-	public byte[] digestOfHeader(@Nullable String store, String header) {
+	public byte[] keyDigestResponseFromHeader(@Nullable String store, String header) {
 		try {
-			return digest(store,
+			return keyDigestResponse(store,
 					StringUtils.uriDecode(header, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8));
 		}
 		catch (IllegalArgumentException ex) {
@@ -116,7 +116,7 @@ public final class PageRequestHandler {
 		}
 	}
 
-	public static byte[] csrf(String header, String token) {
+	public static byte[] csrfTokenResponse(String header, String token) {
 		return json(Map.of("header", header, "token", token));
 	}
 

@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
 public record PauseDescriptor(String queue, String source, Instant pausedAt, String by, String reason,
 		@Nullable Instant until, @Nullable Instant nextProbeAt, @Nullable LastError lastError) {
 
-	public static PauseDescriptor of(QueuePause pause, ValueMasker values) {
+	public static PauseDescriptor of(QueuePause pause, ValueMasker masker) {
 		QueueError error = pause.lastError();
 		return new PauseDescriptor(pause.queue(), pause.source(), pause.pausedAt(), pause.by(), pause.reason(),
-				pause.until(), pause.nextProbeAt(), (error != null) ? LastError.of(error, values) : null);
+				pause.until(), pause.nextProbeAt(), (error != null) ? LastError.of(error, masker) : null);
 	}
 
 	/**
@@ -45,9 +45,9 @@ public record PauseDescriptor(String queue, String source, Instant pausedAt, Str
 	public record LastError(UUID jobId, String type, boolean deadLetter, Instant at, String errorType,
 			@Nullable String cause, @Nullable Object errorMessage) {
 
-		static LastError of(QueueError error, ValueMasker values) {
+		static LastError of(QueueError error, ValueMasker masker) {
 			return new LastError(error.jobId(), error.type(), error.isDeadLetter(), error.at(), error.errorType(),
-					error.cause(), values.text("error.message", error.errorMessage()));
+					error.cause(), masker.maskText("error.message", error.errorMessage()));
 		}
 
 	}

@@ -17,30 +17,30 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BlockedReasons {
 
-	private final Map<UUID, List<JobHold>> byJob;
+	private final Map<UUID, List<JobHold>> reasonsByJobId;
 
-	private final ValueMasker values;
+	private final ValueMasker masker;
 
-	private BlockedReasons(Map<UUID, List<JobHold>> byJob, ValueMasker values) {
-		this.byJob = byJob;
-		this.values = values;
+	private BlockedReasons(Map<UUID, List<JobHold>> byJob, ValueMasker masker) {
+		this.reasonsByJobId = byJob;
+		this.masker = masker;
 	}
 
 	/**
 	 * Read the reasons why up to 1,000 jobs are blocked.
 	 */
-	public static BlockedReasons find(Jobs jobs, Collection<UUID> jobIds, ValueMasker values) {
-		return new BlockedReasons(jobs.holds(jobIds), values);
+	public static BlockedReasons find(Jobs jobs, Collection<UUID> jobIds, ValueMasker masker) {
+		return new BlockedReasons(jobs.holds(jobIds), masker);
 	}
 
 	public List<BlockedReason> of(UUID jobId) {
-		return describe(this.byJob.getOrDefault(jobId, List.of()), this.values);
+		return describe(this.reasonsByJobId.getOrDefault(jobId, List.of()), this.masker);
 	}
 
-	public static List<BlockedReason> describe(List<JobHold> reasons, ValueMasker values) {
+	public static List<BlockedReason> describe(List<JobHold> reasons, ValueMasker masker) {
 		return reasons.stream()
 			.map((reason) -> new BlockedReason(reason.kind(), reason.queue(), reason.name(),
-					values.filter(reason.filter()), values.text("concurrencyKey", reason.concurrencyKey()),
+					masker.maskEventFilter(reason.filter()), masker.maskText("concurrencyKey", reason.concurrencyKey()),
 					reason.limit(), reason.jobId(), reason.until(), reason.count(), reason.isCapped(), reason.total(),
 					reason.isGroup()))
 			.toList();

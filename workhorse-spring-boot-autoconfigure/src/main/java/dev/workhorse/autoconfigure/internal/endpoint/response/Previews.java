@@ -14,19 +14,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Previews {
 
-	private static final int PREVIEW_VALUES = 4;
+	private static final int MAX_VALUES_PER_PREVIEW = 4;
 
-	private static final int PREVIEW_LENGTH = 48;
+	private static final int MAX_VALUE_LENGTH = 48;
 
-	private static final int MESSAGE_LENGTH = 200;
+	private static final int MAX_ERROR_MESSAGE_LENGTH = 200;
 
 	private Previews() {
 	}
 
-	public static Map<String, String> of(SearchHit hit, ValueMasker values) {
+	public static Map<String, String> of(SearchHit hit, ValueMasker masker) {
 		Map<String, String> preview = new LinkedHashMap<>();
-		if (values.areShown()) {
-			addToPreview(preview, "payload", values.json("payload", hit.payload()), hit.matchedBy());
+		if (masker.showsValues()) {
+			addToPreview(preview, "payload", masker.maskJson("payload", hit.payload()), hit.matchedBy());
 		}
 		return preview;
 	}
@@ -35,9 +35,9 @@ public final class Previews {
 	 * Return the beginning of the error's message. The whole message is masked first,
 	 * because a sanitizer may not recognize a secret that is cut in two.
 	 */
-	public static @Nullable String errorMessage(SearchHit hit, ValueMasker values) {
-		Object message = (values.areShown()) ? values.text("error.message", hit.errorMessage()) : null;
-		return (message != null) ? shorten(message.toString(), MESSAGE_LENGTH) : null;
+	public static @Nullable String errorMessage(SearchHit hit, ValueMasker masker) {
+		Object message = (masker.showsValues()) ? masker.maskText("error.message", hit.errorMessage()) : null;
+		return (message != null) ? shorten(message.toString(), MAX_ERROR_MESSAGE_LENGTH) : null;
 	}
 
 	// Adds the first few values of the payload, and the value that matched the search
@@ -52,8 +52,8 @@ public final class Previews {
 				addToPreview(preview, path + "[" + i + "]", list.get(i), matched);
 			}
 		}
-		else if (value != null && (preview.size() < PREVIEW_VALUES || path.equals(matched))) {
-			preview.put(path, shorten(value.toString(), PREVIEW_LENGTH));
+		else if (value != null && (preview.size() < MAX_VALUES_PER_PREVIEW || path.equals(matched))) {
+			preview.put(path, shorten(value.toString(), MAX_VALUE_LENGTH));
 		}
 	}
 

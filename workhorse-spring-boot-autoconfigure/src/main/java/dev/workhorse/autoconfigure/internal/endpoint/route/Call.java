@@ -40,7 +40,7 @@ public record Call(Channel channel, SecurityContext security, OperationType type
 		}
 		List<String> path = new ArrayList<>();
 		for (String selector : RouteTable.SELECTORS.subList(0, segments)) {
-			String segment = text(selector, arguments.remove(selector));
+			String segment = argumentAsText(selector, arguments.remove(selector));
 			if (segment == null) {
 				throw Refusal.of(selector, "is required");
 			}
@@ -49,22 +49,22 @@ public record Call(Channel channel, SecurityContext security, OperationType type
 		return new Call(channel, security, type, path, arguments);
 	}
 
-	@Nullable String text(String name) {
-		return text(name, this.arguments.get(name));
+	@Nullable String argumentAsText(String name) {
+		return argumentAsText(name, this.arguments.get(name));
 	}
 
-	private static @Nullable String text(String name, @Nullable Object value) {
+	private static @Nullable String argumentAsText(String name, @Nullable Object value) {
 		if (value instanceof Collection) {
 			throw Refusal.of(name, "must be given only once");
 		}
 		return (value != null) ? value.toString() : null;
 	}
 
-	Call at(List<String> path) {
+	Call withPath(List<String> path) {
 		return new Call(this.channel, this.security, this.type, path, this.arguments);
 	}
 
-	Call without(String name) {
+	Call withoutArgument(String name) {
 		Map<String, @Nullable Object> others = new TreeMap<>(this.arguments);
 		others.remove(name);
 		return new Call(this.channel, this.security, this.type, this.path, others);

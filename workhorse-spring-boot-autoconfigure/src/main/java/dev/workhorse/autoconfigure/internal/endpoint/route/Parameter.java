@@ -23,7 +23,7 @@ import org.springframework.core.convert.ConversionException;
  * @param mayBeEmpty whether blank text means that it was left out
  * @param <T> the type of its value
  */
-public record Parameter<T>(String name, Function<String, T> parser, Shape shape, boolean isFilter, boolean mayBeEmpty) {
+public record Parameter<T>(String name, Function<String, T> parser, JsonShape shape, boolean isFilter, boolean mayBeEmpty) {
 
 	public static Parameter<String> text(String name) {
 		return parsed(name, Function.identity());
@@ -47,7 +47,7 @@ public record Parameter<T>(String name, Function<String, T> parser, Shape shape,
 	}
 
 	public static <T> Parameter<T> parsed(String name, Function<String, T> parser) {
-		return new Parameter<>(name, parser, Shape.SINGLE, false, false);
+		return new Parameter<>(name, parser, JsonShape.SINGLE, false, false);
 	}
 
 	/**
@@ -77,14 +77,14 @@ public record Parameter<T>(String name, Function<String, T> parser, Shape shape,
 		return new Parameter<>(this.name, this.parser, this.shape, this.isFilter, true);
 	}
 
-	public Parameter<T> shaped(Shape shape) {
+	public Parameter<T> withJsonShape(JsonShape shape) {
 		return new Parameter<>(this.name, this.parser, shape, this.isFilter, this.mayBeEmpty);
 	}
 
 	/**
 	 * The kinds of JSON value that a parameter accepts in a request body.
 	 */
-	public enum Shape {
+	public enum JsonShape {
 
 		/** Text, a number or a boolean. */
 		SINGLE,

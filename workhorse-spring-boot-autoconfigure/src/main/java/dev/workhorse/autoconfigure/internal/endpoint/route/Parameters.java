@@ -14,7 +14,7 @@ public final class Parameters {
 	 * The name to record as the person who performs an action. It is used only if the
 	 * request has no signed-in user.
 	 */
-	public static final Parameter<String> BY = Parameter.text("by").allowingEmpty();
+	public static final Parameter<String> ACTOR = Parameter.text("by").allowingEmpty();
 
 	/** The reason for an action. */
 	public static final Parameter<String> REASON = Parameter.text("reason").allowingEmpty();
@@ -23,10 +23,10 @@ public final class Parameters {
 	public static final Parameter<String> REQUEST_ID = Parameter.text("requestId");
 
 	/** The {@code next} cursor of the previous page. */
-	public static final Parameter<String> AFTER = Parameter.text("after");
+	public static final Parameter<String> PAGE_CURSOR = Parameter.text("after");
 
 	/** The page size. */
-	public static final Parameter<Integer> SIZE = Parameter.of("size", Integer.class).allowingEmpty();
+	public static final Parameter<Integer> PAGE_SIZE = Parameter.of("size", Integer.class).allowingEmpty();
 
 	/** Selects by queue. */
 	public static final Parameter<String> QUEUE = Parameter.text("queue").asFilter();

@@ -35,7 +35,7 @@ public record Route(OperationType type, String path, @Nullable String action, Li
 	 * does not page its results.
 	 */
 	public static Builder get(String path) {
-		return new Builder(OperationType.READ, path, null).ignoring(Parameters.AFTER, Parameters.SIZE);
+		return new Builder(OperationType.READ, path, null).ignoring(Parameters.PAGE_CURSOR, Parameters.PAGE_SIZE);
 	}
 
 	/**
@@ -43,7 +43,7 @@ public record Route(OperationType type, String path, @Nullable String action, Li
 	 * {@code by} and {@code reason}, which say who performs the action and why.
 	 */
 	public static Builder action(String path, String action) {
-		return post(path, action).reading(Parameters.BY, Parameters.REASON);
+		return post(path, action).reading(Parameters.ACTOR, Parameters.REASON);
 	}
 
 	public static Builder post(String path, @Nullable String action) {

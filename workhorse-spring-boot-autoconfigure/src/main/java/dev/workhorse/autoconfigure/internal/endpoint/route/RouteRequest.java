@@ -18,7 +18,7 @@ import org.springframework.util.StringUtils;
  */
 public final class RouteRequest {
 
-	private static final int DEFAULT_SIZE = 100;
+	private static final int DEFAULT_PAGE_SIZE = 100;
 
 	private final Route route;
 
@@ -26,16 +26,16 @@ public final class RouteRequest {
 
 	private final Map<Parameter<?>, Optional<?>> parameters;
 
-	private final ValueMasker values;
+	private final ValueMasker masker;
 
 	private final List<String> warnings;
 
-	RouteRequest(Route route, Call call, Map<Parameter<?>, Optional<?>> parameters, ValueMasker values,
+	RouteRequest(Route route, Call call, Map<Parameter<?>, Optional<?>> parameters, ValueMasker masker,
 			List<String> warnings) {
 		this.route = route;
 		this.call = call;
 		this.parameters = parameters;
-		this.values = values;
+		this.masker = masker;
 		this.warnings = warnings;
 	}
 
@@ -43,7 +43,7 @@ public final class RouteRequest {
 	 * Return the value of the path variable <code>{id}</code>, such as the id of a job.
 	 */
 	public UUID id() {
-		return Parameter.convert("id", variable("{id}"), UUID.class);
+		return Parameter.convert("id", pathVariable("{id}"), UUID.class);
 	}
 
 	/**
@@ -51,10 +51,10 @@ public final class RouteRequest {
 	 * queue.
 	 */
 	public String name() {
-		return variable("{name}");
+		return pathVariable("{name}");
 	}
 
-	private String variable(String variable) {
+	private String pathVariable(String variable) {
 		String segment = this.call.path().get(this.route.segments().indexOf(variable));
 		if (segment.isBlank()) {
 			throw Refusal.of("name", "is empty");
@@ -83,12 +83,12 @@ public final class RouteRequest {
 		return value;
 	}
 
-	public @Nullable String after() {
-		return get(Parameters.AFTER);
+	public @Nullable String pageCursor() {
+		return get(Parameters.PAGE_CURSOR);
 	}
 
-	public int size() {
-		return get(Parameters.SIZE, DEFAULT_SIZE);
+	public int pageSize() {
+		return get(Parameters.PAGE_SIZE, DEFAULT_PAGE_SIZE);
 	}
 
 	public String action() {
@@ -99,21 +99,21 @@ public final class RouteRequest {
 	 * The actor to record: the name of the principal, or else the parameter {@code by}. A
 	 * principal can lack a name, as with an access token without a subject.
 	 */
-	public String by() {
+	public String actor() {
 		Principal principal = this.call.security().getPrincipal();
 		String name = (principal != null) ? principal.getName() : null;
-		return (StringUtils.hasLength(name)) ? name : get(Parameters.BY, "actuator");
+		return (StringUtils.hasLength(name)) ? name : get(Parameters.ACTOR, "actuator");
 	}
 
 	public Audit audit() {
-		return new Audit(by(), get(Parameters.REASON, "not given"));
+		return new Audit(actor(), get(Parameters.REASON, "not given"));
 	}
 
 	/**
 	 * Return the helper that masks the values which the caller may not see.
 	 */
-	public ValueMasker values() {
-		return this.values;
+	public ValueMasker masker() {
+		return this.masker;
 	}
 
 	/**

@@ -43,7 +43,7 @@ public record RouteTable(List<Route> routes) {
 		if (candidates.isEmpty()) {
 			return null;
 		}
-		String action = call.text(Parameters.ACTION.name());
+		String action = call.argumentAsText(Parameters.ACTION.name());
 		return candidates.stream()
 			.filter((route) -> route.action() == null || route.action().equals(action))
 			.findFirst()
@@ -55,12 +55,12 @@ public record RouteTable(List<Route> routes) {
 	 * Find which kinds of JSON value a member of the request body accepts at the given
 	 * path.
 	 */
-	public Parameter.Shape shape(List<String> path, String member) {
+	public Parameter.JsonShape shape(List<String> path, String member) {
 		return routesMatching(OperationType.WRITE, path).flatMap((route) -> route.parameters().stream())
 			.filter((parameter) -> parameter.name().equals(member))
 			.map(Parameter::shape)
 			.findFirst()
-			.orElse(Parameter.Shape.SINGLE);
+			.orElse(Parameter.JsonShape.SINGLE);
 	}
 
 	private Stream<Route> routesMatching(OperationType type, List<String> path) {

@@ -26,22 +26,22 @@ public final class Router {
 	 * Maps argument names of the Java API to the names of the endpoint's parameters, for
 	 * error messages.
 	 */
-	private static final Map<String, String> PARAMETER_NAMES = Map.of("most", "size", "text", "q", "acceptedFrom",
+	private static final Map<String, String> PARAMETER_BY_API_ARGUMENT = Map.of("most", "size", "text", "q", "acceptedFrom",
 			"from", "acceptedUntil", "until", "failedFrom", "from", "failedUntil", "until");
 
 	private final RouteTable table;
 
-	private final StoreSelection stores;
+	private final StoreSelection storeSelection;
 
-	private final AllStores allStores;
+	private final CrossStoreRequests allStores;
 
-	private final Function<SecurityContext, ValueMasker> values;
+	private final Function<SecurityContext, ValueMasker> maskerForCaller;
 
-	public Router(RouteTable table, Workhorse workhorse, Function<SecurityContext, ValueMasker> values) {
+	public Router(RouteTable table, Workhorse workhorse, Function<SecurityContext, ValueMasker> maskerForCaller) {
 		this.table = table;
-		this.stores = new StoreSelection(workhorse);
-		this.allStores = new AllStores(workhorse);
-		this.values = values;
+		this.storeSelection = new StoreSelection(workhorse);
+		this.allStores = new CrossStoreRequests(workhorse);
+		this.maskerForCaller = maskerForCaller;
 	}
 
 	/**
@@ -52,7 +52,7 @@ public final class Router {
 	public @Nullable OperationResponseBody answer(Call call) {
 		try {
 			return OperatorCalls
-				.<@Nullable OperationResponseBody>run(() -> this.stores.run(call, this::route, this::routeToAll));
+				.<@Nullable OperationResponseBody>run(() -> this.storeSelection.run(call, this::route, this::routeToAllStores));
 		}
 		catch (InvalidRequestException ex) {
 			throw new InvalidEndpointRequestException(String.valueOf(ex.getMessage()), describe(ex), ex);
@@ -68,7 +68,7 @@ public final class Router {
 		return withWarnings(route.handler().handle(request), request.warnings());
 	}
 
-	private OperationResponseBody routeToAll(Call call) {
+	private OperationResponseBody routeToAllStores(Call call) {
 		Route route = this.table.find(call);
 		Route.PerStoreQuery question = (route != null) ? route.inEachStore() : null;
 		if (route == null || question == null) {
@@ -77,20 +77,20 @@ public final class Router {
 		// Validate the request up front, so that bad input is refused even if no store
 		// answers.
 		RouteRequest request = read(route, call);
-		ExtendedDescriptor answers = new ExtendedDescriptor(this.allStores.ask(() -> question.ask(read(route, call))));
+		ExtendedDescriptor answers = new ExtendedDescriptor(this.allStores.runInEachStore(() -> question.ask(read(route, call))));
 		// A search looks into payloads only if the caller may see them. Report whether it
 		// did, even if no job store found anything, so that the caller can interpret the
 		// empty result.
 		boolean searches = route.parameters().stream().anyMatch(Parameter::isFilter);
-		return answers.with("payloadsSearched", (searches) ? request.values().areShown() : null);
+		return answers.with("payloadsSearched", (searches) ? request.masker().showsValues() : null);
 	}
 
 	private RouteRequest read(Route route, Call call) {
-		return new RequestReader(route, call).read(this.values.apply(call.security()));
+		return new RequestReader(route, call).read(this.maskerForCaller.apply(call.security()));
 	}
 
 	static String describe(InvalidRequestException ex) {
-		return "'%s' must be %s".formatted(PARAMETER_NAMES.getOrDefault(ex.field(), ex.field()), ex.bound());
+		return "'%s' must be %s".formatted(PARAMETER_BY_API_ARGUMENT.getOrDefault(ex.field(), ex.field()), ex.bound());
 	}
 
 	private static @Nullable OperationResponseBody withWarnings(@Nullable OperationResponseBody body,

@@ -17,7 +17,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  */
 final class StoreSelection {
 
-	private static final String PARAMETER = "store";
+	private static final String STORE_PARAMETER = "store";
 
 	/** The parameter value that selects all stores. No store can have this name. */
 	private static final String ALL_STORES = "*";
@@ -35,10 +35,10 @@ final class StoreSelection {
 		if (!this.workhorse.hasStores() || call.channel() == Call.Channel.JAVA) {
 			return route.apply(call);
 		}
-		String name = call.text(PARAMETER);
-		Call rest = call.without(PARAMETER);
+		String name = call.argumentAsText(STORE_PARAMETER);
+		Call rest = call.withoutArgument(STORE_PARAMETER);
 		if (call.path().equals(STORE_LIST_PATH) || (call.path().isEmpty() && name == null)) {
-			return route.apply(rest.at(STORE_LIST_PATH));
+			return route.apply(rest.withPath(STORE_LIST_PATH));
 		}
 		if (ALL_STORES.equals(name)) {
 			return routeToAll.apply(rest);
@@ -52,12 +52,12 @@ final class StoreSelection {
 			return this.workhorse.inStore(store.name(), () -> Optional.ofNullable(route.apply(rest))).orElse(null);
 		}
 		catch (JobStoreException ex) {
-			throw Refusal.of(PARAMETER, "cannot be used. " + ex.getMessage());
+			throw Refusal.of(STORE_PARAMETER, "cannot be used. " + ex.getMessage());
 		}
 	}
 
 	static InvalidEndpointRequestException unknownStore() {
-		return Refusal.of(PARAMETER, "must name one of the job stores that /stores lists");
+		return Refusal.of(STORE_PARAMETER, "must name one of the job stores that /stores lists");
 	}
 
 }

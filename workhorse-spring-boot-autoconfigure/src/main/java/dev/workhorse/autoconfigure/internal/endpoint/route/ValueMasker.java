@@ -43,16 +43,16 @@ public final class ValueMasker {
 
 	private final Sanitizer sanitizer;
 
-	private final boolean shown;
+	private final boolean showsValues;
 
-	public ValueMasker(Iterable<SanitizingFunction> sanitizingFunctions, boolean shown) {
+	public ValueMasker(Iterable<SanitizingFunction> sanitizingFunctions, boolean showsValues) {
 		this.sanitizer = new Sanitizer(sanitizingFunctions);
-		this.shown = shown;
+		this.showsValues = showsValues;
 	}
 
-	public @Nullable Object json(String path, @Nullable String json) {
-		if (json == null || !this.shown) {
-			return text(path, json);
+	public @Nullable Object maskJson(String path, @Nullable String json) {
+		if (json == null || !this.showsValues) {
+			return maskText(path, json);
 		}
 		try {
 			return sanitized(path, mapper.readValue(json, Object.class), 0);
@@ -67,8 +67,8 @@ public final class ValueMasker {
 	 * values that an awaited event must have. The value of a pointer such as
 	 * {@code /card/number} is sanitized under the key {@code payload.card.number}.
 	 */
-	public @Nullable Object filter(@Nullable String json) {
-		Object filter = json("filter", json);
+	public @Nullable Object maskEventFilter(@Nullable String json) {
+		Object filter = maskJson("filter", json);
 		if (!(filter instanceof Map<?, ?> conditions)) {
 			return filter;
 		}
@@ -78,16 +78,16 @@ public final class ValueMasker {
 		return result;
 	}
 
-	public @Nullable Object text(String path, @Nullable String value) {
-		return (value != null) ? this.sanitizer.sanitize(new SanitizableData(null, path, value), this.shown) : null;
+	public @Nullable Object maskText(String path, @Nullable String value) {
+		return (value != null) ? this.sanitizer.sanitize(new SanitizableData(null, path, value), this.showsValues) : null;
 	}
 
-	public boolean areShown() {
-		return this.shown;
+	public boolean showsValues() {
+		return this.showsValues;
 	}
 
 	public boolean isUnmasked(String path, Object value) {
-		return this.shown && value.equals(sanitized(path, value, 0));
+		return this.showsValues && value.equals(sanitized(path, value, 0));
 	}
 
 	private @Nullable Object sanitized(String path, @Nullable Object value, int depth) {

@@ -19,7 +19,7 @@ import dev.workhorse.operations.Jobs;
  */
 public final class HistoryRoutes {
 
-	private static final Parameter<Duration> LAST = Parameter.duration("last").asFilter();
+	private static final Parameter<Duration> RECENT_PERIOD = Parameter.duration("last").asFilter();
 
 	/**
 	 * Used if a request has no {@code until}. A far future time works, because a report
@@ -35,7 +35,7 @@ public final class HistoryRoutes {
 
 	public List<Route> routes() {
 		return List.of(Route.get("history")
-			.reading(LAST, Parameters.FROM, Parameters.UNTIL)
+			.reading(RECENT_PERIOD, Parameters.FROM, Parameters.UNTIL)
 			.to((request) -> HistoryDescriptor.of(report(request))));
 	}
 
@@ -43,9 +43,9 @@ public final class HistoryRoutes {
 		Instant from = request.get(Parameters.FROM);
 		Instant until = request.get(Parameters.UNTIL);
 		if (from == null && until == null) {
-			return this.jobs.history().last(Bounds.window("last", request.get(LAST, Duration.ofHours(1))));
+			return this.jobs.history().last(Bounds.window("last", request.get(RECENT_PERIOD, Duration.ofHours(1))));
 		}
-		if (request.get(LAST) != null) {
+		if (request.get(RECENT_PERIOD) != null) {
 			throw Refusal.of("last", "cannot be combined with from or until");
 		}
 		return this.jobs.history().between(request.require(Parameters.FROM), request.get(Parameters.UNTIL, FAR_FUTURE));

@@ -13,39 +13,39 @@ import dev.workhorse.observation.WorkhorseListener;
  */
 public final class OutcomeCounts implements WorkhorseListener {
 
-	private final Map<String, Map<String, LongAdder>> decisions = new ConcurrentHashMap<>();
+	private final Map<String, Map<String, LongAdder>> enqueuesByRequestModeAndOutcome = new ConcurrentHashMap<>();
 
-	private final Map<String, Map<String, LongAdder>> invokes = new ConcurrentHashMap<>();
+	private final Map<String, Map<String, LongAdder>> invokesByRequestModeAndOutcome = new ConcurrentHashMap<>();
 
-	private final Map<String, LongAdder> events = new ConcurrentHashMap<>();
+	private final Map<String, LongAdder> eventsByOutcome = new ConcurrentHashMap<>();
 
-	private final Map<String, LongAdder> attempts = new ConcurrentHashMap<>();
+	private final Map<String, LongAdder> attemptsByOutcome = new ConcurrentHashMap<>();
 
-	private final Map<String, OutcomeCounts> stores = new ConcurrentHashMap<>();
+	private final Map<String, OutcomeCounts> countsByStore = new ConcurrentHashMap<>();
 
 	@Override
 	public OutcomeCounts forStore(String store) {
-		return this.stores.computeIfAbsent(store, (name) -> new OutcomeCounts());
+		return this.countsByStore.computeIfAbsent(store, (name) -> new OutcomeCounts());
 	}
 
 	@Override
 	public void onEnqueue(EnqueueDecided decided) {
-		increment(this.decisions, decided);
+		increment(this.enqueuesByRequestModeAndOutcome, decided);
 	}
 
 	@Override
 	public void onInvoke(EnqueueDecided decided) {
-		increment(this.invokes, decided);
+		increment(this.invokesByRequestModeAndOutcome, decided);
 	}
 
 	@Override
 	public void onEmit(EmitDecided decided) {
-		increment(this.events, decided.outcome().label());
+		increment(this.eventsByOutcome, decided.outcome().label());
 	}
 
 	@Override
 	public void onAttemptEnd(AttemptEnded ended) {
-		increment(this.attempts, ended.outcome().label());
+		increment(this.attemptsByOutcome, ended.outcome().label());
 	}
 
 	private static void increment(Map<String, Map<String, LongAdder>> counts, EnqueueDecided decided) {
@@ -57,26 +57,26 @@ public final class OutcomeCounts implements WorkhorseListener {
 		counts.computeIfAbsent(name, (key) -> new LongAdder()).increment();
 	}
 
-	Map<String, Map<String, Long>> decisions() {
-		return byMode(this.decisions);
+	Map<String, Map<String, Long>> enqueuesByRequestModeAndOutcome() {
+		return sumsByRequestMode(this.enqueuesByRequestModeAndOutcome);
 	}
 
-	Map<String, Map<String, Long>> invokes() {
-		return byMode(this.invokes);
+	Map<String, Map<String, Long>> invokesByRequestModeAndOutcome() {
+		return sumsByRequestMode(this.invokesByRequestModeAndOutcome);
 	}
 
-	private static Map<String, Map<String, Long>> byMode(Map<String, Map<String, LongAdder>> counts) {
+	private static Map<String, Map<String, Long>> sumsByRequestMode(Map<String, Map<String, LongAdder>> counts) {
 		Map<String, Map<String, Long>> copy = new TreeMap<>();
 		counts.forEach((mode, outcomes) -> copy.put(mode, sums(outcomes)));
 		return copy;
 	}
 
-	Map<String, Long> events() {
-		return sums(this.events);
+	Map<String, Long> eventsByOutcome() {
+		return sums(this.eventsByOutcome);
 	}
 
-	Map<String, Long> attempts() {
-		return sums(this.attempts);
+	Map<String, Long> attemptsByOutcome() {
+		return sums(this.attemptsByOutcome);
 	}
 
 	private static Map<String, Long> sums(Map<String, LongAdder> counts) {

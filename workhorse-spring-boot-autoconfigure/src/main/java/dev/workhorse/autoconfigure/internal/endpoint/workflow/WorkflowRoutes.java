@@ -40,17 +40,17 @@ public final class WorkflowRoutes {
 	}
 
 	public List<Route> routes() {
-		return List.of(Route.get("workflows").reading(Parameters.SIZE).httpOnly().to(this::list),
+		return List.of(Route.get("workflows").reading(Parameters.PAGE_SIZE).httpOnly().to(this::list),
 				Route.get("workflows/{id}").httpOnly().to(this::show));
 	}
 
 	private Summaries list(RouteRequest request) {
-		Excerpt<WorkflowSummary> found = this.workflows.inProgress(request.size());
+		Excerpt<WorkflowSummary> found = this.workflows.inProgress(request.pageSize());
 		Map<UUID, SearchHit> hits = findJobsById(
 				found.items().stream().map((workflow) -> workflow.job().id()).toList());
 		return new Summaries(found.items()
 			.stream()
-			.map((workflow) -> Summary.of(workflow, hits.get(workflow.job().id()), request.values()))
+			.map((workflow) -> Summary.of(workflow, hits.get(workflow.job().id()), request.masker()))
 			.toList(), found.capped());
 	}
 
@@ -64,7 +64,7 @@ public final class WorkflowRoutes {
 
 	private @Nullable Graph show(RouteRequest request) {
 		return this.workflows.graph(request.id())
-			.map((graph) -> new Graph(graph.nodes().stream().map((node) -> Node.of(node, request.values())).toList(),
+			.map((graph) -> new Graph(graph.nodes().stream().map((node) -> Node.of(node, request.masker())).toList(),
 					graph.isCapped()))
 			.orElse(null);
 	}
@@ -116,7 +116,7 @@ public final class WorkflowRoutes {
 			}
 			return new Job(job.id(), job.queue(), job.type(), job.state().label(), job.createdAt(),
 					BlockedReasons.describe(job.holds(), values), job.errorType(),
-					values.text("error.message", job.errorMessage()));
+					values.maskText("error.message", job.errorMessage()));
 		}
 
 	}

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 import dev.workhorse.autoconfigure.TestJobStore;
-import dev.workhorse.autoconfigure.internal.StoreSurvey;
-import dev.workhorse.autoconfigure.internal.StoreSurvey.Answer;
+import dev.workhorse.autoconfigure.internal.ParallelStoreQuery;
+import dev.workhorse.autoconfigure.internal.ParallelStoreQuery.Answer;
 import dev.workhorse.runtime.JobStore;
 import dev.workhorse.runtime.JobStores;
 import dev.workhorse.runtime.Workhorse;
@@ -58,26 +58,26 @@ class StoreReportIntegrationTests {
 
 	@Test
 	void storeThatHangsHoldsOneConnectionAndHidesNoOther() throws Exception {
-		StoreSurvey<StoreReport> known = StoreReport.survey(workhorse);
-		Polling.await("both answers").until(() -> known.answers().size() == 2);
+		ParallelStoreQuery<StoreReport> known = StoreReport.survey(workhorse);
+		Polling.await("both answers").until(() -> known.resultsByStore().size() == 2);
 		try (Connection migration = first.dataSource().getConnection(); Statement lock = migration.createStatement()) {
 			lock.execute("begin; lock table workhorse.job_run");
 			Polling.await("an old answer to be marked").untilAsserted(() -> {
-				Map<String, Answer<StoreReport>> answers = known.answers();
+				Map<String, Answer<StoreReport>> answers = known.resultsByStore();
 				assertThat(answers.get("acme").superseded()).isTrue();
 				assertThat(answers.get("globex").superseded()).isFalse();
 			});
-			StoreSurvey<StoreReport> fresh = StoreReport.survey(workhorse);
+			ParallelStoreQuery<StoreReport> fresh = StoreReport.survey(workhorse);
 			for (int call = 0; call < 3; call++) {
 				Polling.await("the other store")
-					.untilAsserted(() -> assertThat(fresh.answers()).containsOnlyKeys("globex"));
+					.untilAsserted(() -> assertThat(fresh.resultsByStore()).containsOnlyKeys("globex"));
 			}
 			Polling.await("one waiting session for each survey")
 				.until(() -> new JdbcTemplate(first.dataSource()).queryForObject(
 						"select count(*) from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'",
 						Integer.class) == 2);
 			lock.execute("rollback");
-			Polling.await("both answers again").until(() -> fresh.answers().size() == 2);
+			Polling.await("both answers again").until(() -> fresh.resultsByStore().size() == 2);
 		}
 	}
 

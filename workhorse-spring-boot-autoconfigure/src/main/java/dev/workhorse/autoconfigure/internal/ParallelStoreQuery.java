@@ -34,9 +34,9 @@ import org.slf4j.LoggerFactory;
  *
  * @param <T> the type of the answers
  */
-public final class StoreSurvey<T> {
+public final class ParallelStoreQuery<T> {
 
-	private static final Logger logger = LoggerFactory.getLogger(StoreSurvey.class);
+	private static final Logger logger = LoggerFactory.getLogger(ParallelStoreQuery.class);
 
 	private static final int THREADS_PER_DATABASE = 3;
 
@@ -52,9 +52,9 @@ public final class StoreSurvey<T> {
 
 	private final Supplier<T> query;
 
-	private final Map<String, StoreQuery<T>> latest = new HashMap<>();
+	private final Map<String, StoreQuery<T>> latestQueryByStore = new HashMap<>();
 
-	private final Map<DataSource, Executor> threads = new HashMap<>();
+	private final Map<DataSource, Executor> executorByDatabase = new HashMap<>();
 
 	/**
 	 * Create an instance that runs one query in all job stores.
@@ -63,7 +63,7 @@ public final class StoreSurvey<T> {
 	 * @param question the query, which is called once per store with that store as the
 	 * current one
 	 */
-	public StoreSurvey(Workhorse workhorse, Timing timing, Supplier<T> question) {
+	public ParallelStoreQuery(Workhorse workhorse, Timing timing, Supplier<T> question) {
 		this.workhorse = workhorse;
 		this.timing = timing;
 		this.query = () -> OperatorCalls.run(question);
@@ -74,7 +74,7 @@ public final class StoreSurvey<T> {
 	 * results. Stores that fail or have no result yet are left out.
 	 * @return the results by store name
 	 */
-	public Map<String, Answer<T>> answers() {
+	public Map<String, Answer<T>> resultsByStore() {
 		Map<String, Answer<T>> answers = new TreeMap<>();
 		queryAllStores().forEach((store, asked) -> {
 			Answer<T> answer = asked.await(this.timing.maxWait());
@@ -87,12 +87,12 @@ public final class StoreSurvey<T> {
 
 	private synchronized Map<String, StoreQuery<T>> queryAllStores() {
 		List<StoreStatus> stores = this.workhorse.stores();
-		this.latest.keySet().retainAll(stores.stream().map(StoreStatus::name).collect(Collectors.toSet()));
-		this.threads.keySet().retainAll(stores.stream().map(StoreStatus::dataSource).collect(Collectors.toSet()));
+		this.latestQueryByStore.keySet().retainAll(stores.stream().map(StoreStatus::name).collect(Collectors.toSet()));
+		this.executorByDatabase.keySet().retainAll(stores.stream().map(StoreStatus::dataSource).collect(Collectors.toSet()));
 		Map<String, StoreQuery<T>> asked = new HashMap<>();
 		for (StoreStatus store : stores) {
 			if (!store.isStarting() && store.problem() == null) {
-				asked.put(store.name(), this.latest.compute(store.name(), (name,
+				asked.put(store.name(), this.latestQueryByStore.compute(store.name(), (name,
 						before) -> (before == null || isOutdated(before, store)) ? startQuery(store, before) : before));
 			}
 		}
@@ -110,11 +110,11 @@ public final class StoreSurvey<T> {
 		return new StoreQuery<>(System.nanoTime(), previous,
 				CompletableFuture.supplyAsync(
 						() -> new Answer<>(this.workhorse.inStore(store.name(), this.query), Instant.now(), false),
-						this.threads.computeIfAbsent(store.dataSource(), (database) -> newThreads())));
+						this.executorByDatabase.computeIfAbsent(store.dataSource(), (database) -> newDatabaseExecutor())));
 	}
 
 	// The threads end when they are idle, so the executor never has to be shut down.
-	private static Executor newThreads() {
+	private static Executor newDatabaseExecutor() {
 		ThreadPoolExecutor threads = new ThreadPoolExecutor(THREADS_PER_DATABASE, THREADS_PER_DATABASE, 100,
 				TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), SharedThreads.factory("survey"));
 		threads.allowCoreThreadTimeOut(true);

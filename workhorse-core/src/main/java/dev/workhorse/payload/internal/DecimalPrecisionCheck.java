@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
  * Warns when a decimal loses digits because it is read as {@code Object} or
  * {@code Number}. The value stays a {@code Double}, since handlers cast it to one.
  */
-public final class LostDigits {
+public final class DecimalPrecisionCheck {
 
 	/** A double holds any decimal of this many digits. */
-	public static final int SAFE_DIGITS = 15;
+	public static final int MAX_EXACT_DOUBLE_DIGITS = 15;
 
 	private final SetupWarnings warnings = SetupWarnings.shared();
 
-	public void check(@Nullable String property, String stored, double read) {
+	public void warnIfDigitsLost(@Nullable String property, String stored, double read) {
 		String place = (property != null) ? "'" + PrintableText.of(property) + "'" : "a list or single value";
 		boolean exact = Double.isFinite(read) && BigDecimal.valueOf(read).compareTo(new BigDecimal(stored)) == 0;
 		if (!exact) {

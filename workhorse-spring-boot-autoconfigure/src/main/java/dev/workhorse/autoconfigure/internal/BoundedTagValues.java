@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * number of queue, type or event names, so all names after the first 200 share the value
  * {@code other}, and the number of time series stays bounded.
  */
-public final class TagNames {
+public final class BoundedTagValues {
 
 	/** The tag value for all names over the limit. */
 	public static final String OTHER = "other";
@@ -21,7 +21,7 @@ public final class TagNames {
 	/**
 	 * Create an instance that knows no names yet.
 	 */
-	public TagNames() {
+	public BoundedTagValues() {
 	}
 
 	/**
@@ -37,7 +37,7 @@ public final class TagNames {
 	 * @param name the name
 	 * @return the name, or {@link #OTHER}
 	 */
-	public String tag(String name) {
+	public String tagValueFor(String name) {
 		if (this.names.size() < MAX_NAMES) {
 			this.names.add(name);
 		}

@@ -12,11 +12,11 @@ import dev.workhorse.operations.Jobs;
  * Detects actions on a misspelled queue. An unknown queue is allowed, so that you can
  * pause it before its first deployment.
  */
-final class QueueNames {
+final class QueueNameCheck {
 
 	private final Jobs jobs;
 
-	QueueNames(Jobs jobs) {
+	QueueNameCheck(Jobs jobs) {
 		this.jobs = jobs;
 	}
 
@@ -25,7 +25,7 @@ final class QueueNames {
 	 * from a known one only in upper and lower case, and add a warning to the response
 	 * for any other unknown name.
 	 */
-	String of(RouteRequest request) {
+	String checkedQueueName(RouteRequest request) {
 		String queue = request.name();
 		Set<String> known = new TreeSet<>();
 		this.jobs.workers().forEach((node) -> known.addAll(node.queues()));
@@ -34,7 +34,7 @@ final class QueueNames {
 			return queue;
 		}
 		QueueView view = new QueueView(this.jobs);
-		known.addAll(view.counts().keySet());
+		known.addAll(view.countsByQueueAndState().keySet());
 		if (known.contains(queue)) {
 			return queue;
 		}

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * alternative: they also refuse valid dates, for patterns as common as
  * {@code dd.MM.yyyy}.
  */
-public final class TypedDates {
+public final class InvalidDateCheck {
 
 	/**
 	 * Matches a date without separators, such as 20300131, which Jackson would misread as
@@ -58,12 +58,12 @@ public final class TypedDates {
 	/** A day of the month that exists in every month, as does the day after it. */
 	private static final int DAY_IN_EVERY_MONTH = 27;
 
-	private TypedDates() {
+	private InvalidDateCheck() {
 	}
 
 	/**
 	 * Return whether the class is a date, time or time zone type, whose parsed values
-	 * must be checked with {@link #isExact}.
+	 * must be checked with {@link #valueMatchesText}.
 	 */
 	public static boolean isDateOrTimeType(Class<?> type) {
 		return Temporal.class.isAssignableFrom(type) || Date.class.isAssignableFrom(type)
@@ -91,7 +91,7 @@ public final class TypedDates {
 	 * cannot
 	 * @return {@code false} if the parser has replaced or ignored a part of the text
 	 */
-	public static boolean isExact(String typed, Object value, Supplier<Format> format,
+	public static boolean valueMatchesText(String typed, Object value, Supplier<Format> format,
 			Function<String, @Nullable Object> reader) {
 		String text = typed.strip();
 		if (text.isEmpty() || value instanceof java.sql.Time) {
@@ -151,7 +151,7 @@ public final class TypedDates {
 		}
 		Matcher time = ISO_TIME.matcher(text);
 		return time.matches() && MORE_PRECISE_SUFFIX.matcher(rest).matches()
-				&& (!rest.startsWith("T") || isOnWrittenDay(time, format.zone()));
+				&& (!rest.startsWith("T") || keepsDateInZone(time, format.zone()));
 	}
 
 	/**
@@ -159,7 +159,7 @@ public final class TypedDates {
 	 * begins with. It may not: a browser sends local midnight converted to UTC, which can
 	 * be on the previous date.
 	 */
-	private static boolean isOnWrittenDay(Matcher time, TimeZone zone) {
+	private static boolean keepsDateInZone(Matcher time, TimeZone zone) {
 		String offset = time.group("offset");
 		// Accept the text if it has no offset, or if the zone is UTC. UTC is Jackson's
 		// default, so it does not tell the user's real zone.

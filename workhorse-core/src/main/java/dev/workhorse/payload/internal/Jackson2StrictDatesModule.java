@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes Jackson 2's own date deserializers reject text that they would read as a
- * different date, such as 31 February (see {@link TypedDates}). The application's
+ * different date, such as 31 February (see {@link InvalidDateCheck}). The application's
  * deserializers are left alone.
  */
-public final class Jackson2TypedDates extends SimpleModule {
+public final class Jackson2StrictDatesModule extends SimpleModule {
 
-	public Jackson2TypedDates() {
+	public Jackson2StrictDatesModule() {
 		super("workhorse-typed-dates");
 	}
 
@@ -43,7 +43,7 @@ public final class Jackson2TypedDates extends SimpleModule {
 		@Override
 		public JsonDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription bean,
 				JsonDeserializer<?> deserializer) {
-			return (TypedDates.isDateOrTimeType(bean.getBeanClass())
+			return (InvalidDateCheck.isDateOrTimeType(bean.getBeanClass())
 					&& deserializer.getClass().getName().startsWith("com.fasterxml.jackson."))
 							? new ExactDateDeserializer(deserializer, JsonFormat.Value.empty()) : deserializer;
 		}
@@ -97,15 +97,15 @@ public final class Jackson2TypedDates extends SimpleModule {
 			String text = (parser.hasToken(JsonToken.VALUE_STRING) || parser.hasToken(JsonToken.VALUE_NUMBER_INT))
 					? parser.getText() : "";
 			Object value = super.deserialize(parser, context);
-			if (value == null || this.format.isLenient() || !TypedDates.isDateOrTimeType(handledType())
-					|| TypedDates.isExact(text, value, () -> dateFormat(context), (other) -> read(other, context))) {
+			if (value == null || this.format.isLenient() || !InvalidDateCheck.isDateOrTimeType(handledType())
+					|| InvalidDateCheck.valueMatchesText(text, value, () -> dateFormat(context), (other) -> read(other, context))) {
 				return value;
 			}
 			return context.reportInputMismatch(this, "\"%s\" is not a valid %s", text, handledType().getSimpleName());
 		}
 
-		private TypedDates.Format dateFormat(DeserializationContext context) {
-			return TypedDates.dateFormat(this.format, context.getLocale(), context.getConfig().getDateFormat(),
+		private InvalidDateCheck.Format dateFormat(DeserializationContext context) {
+			return InvalidDateCheck.dateFormat(this.format, context.getLocale(), context.getConfig().getDateFormat(),
 					context.getTimeZone());
 		}
 

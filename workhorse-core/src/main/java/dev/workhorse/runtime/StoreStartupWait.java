@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Waits for stores to start. Those that take too long continue in the background, so that
  * a database that is down does not hold up the others.
  */
-final class StartWait {
+final class StoreStartupWait {
 
 	private static final Logger logger = LoggerFactory.getLogger(Workhorse.class);
 
@@ -32,9 +32,9 @@ final class StartWait {
 	 * The databases in which a schema upgrade was seen running since the last periodic
 	 * check of whether to keep waiting.
 	 */
-	private final Set<StoreDatabase> upgrading = new HashSet<>();
+	private final Set<StoreDatabase> upgradingDatabases = new HashSet<>();
 
-	StartWait(List<ServedStore> stores) {
+	StoreStartupWait(List<ServedStore> stores) {
 		this.stores = stores;
 	}
 
@@ -46,7 +46,7 @@ final class StartWait {
 		long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
 		this.stores.stream()
 			.filter((store) -> !store.awaitFirstStartAttempt(deadline))
-			.forEach(StartWait::logStillStarting);
+			.forEach(StoreStartupWait::logStillStarting);
 	}
 
 	/**
@@ -60,7 +60,7 @@ final class StartWait {
 		while (!starting.isEmpty() && !Thread.currentThread().isInterrupted()) {
 			starting.get(0).awaitFirstStartAttempt(System.nanoTime() + POLL_INTERVAL.toNanos());
 			starting.removeIf((store) -> store.awaitFirstStartAttempt(System.nanoTime()));
-			starting.stream().filter(ServedStore::isUpgrading).forEach((store) -> this.upgrading.add(store.database));
+			starting.stream().filter(ServedStore::isUpgrading).forEach((store) -> this.upgradingDatabases.add(store.database));
 			if (NodeClock.nanos() - reviewedAt >= START_TIMEOUT.toNanos()) {
 				starting.stream()
 					.map((store) -> store.database)
@@ -74,12 +74,12 @@ final class StartWait {
 
 	private void stopWaitingUnlessUpgrading(StoreDatabase database, List<ServedStore> starting) {
 		List<ServedStore> own = starting.stream().filter((store) -> store.database.equals(database)).toList();
-		if (this.upgrading.remove(database) && isReachable(database)) {
+		if (this.upgradingDatabases.remove(database) && isReachable(database)) {
 			logger.info("Waiting for the upgrade of job stores; {} are left in the database of '{}'", own.size(),
 					own.get(0).name());
 		}
 		else {
-			own.forEach(StartWait::logStillStarting);
+			own.forEach(StoreStartupWait::logStillStarting);
 			starting.removeAll(own);
 		}
 	}

@@ -16,52 +16,52 @@ import org.springframework.scheduling.support.CronExpression;
  * of the month with {@code L} or {@code W} are matched here, because
  * {@link CronExpression} skips months or goes back in time for them.
  */
-final class LocalCron {
+final class LocalTimeCron {
 
-	private static final int HOUR_FIELD = 2;
+	private static final int HOUR_INDEX = 2;
 
-	private static final int DAY_FIELD = 3;
+	private static final int DAY_OF_MONTH_INDEX = 3;
 
 	/**
 	 * Limits the search for a matching day. It takes at most 40 years until 29 February
 	 * falls on the same day of the week again.
 	 */
-	private static final int MAX_YEARS = 40;
+	private static final int MAX_YEARS_TO_SEARCH = 40;
 
-	private final CronExpression candidates;
+	private final CronExpression candidateTimes;
 
-	private final Predicate<LocalDate> days;
+	private final Predicate<LocalDate> dayOfMonthFilter;
 
-	private final boolean everyHour;
+	private final boolean matchesEveryHour;
 
-	LocalCron(CronExpression cron) {
+	LocalTimeCron(CronExpression cron) {
 		String[] fields = cron.toString().strip().split("\\s+", -1);
-		this.everyHour = coversEveryHour(fields[HOUR_FIELD]);
-		if (fields[DAY_FIELD].contains("L") || fields[DAY_FIELD].contains("W")) {
-			this.days = Arrays.stream(fields[DAY_FIELD].split(","))
-				.map(LocalCron::dayOfMonthMatcher)
+		this.matchesEveryHour = coversEveryHour(fields[HOUR_INDEX]);
+		if (fields[DAY_OF_MONTH_INDEX].contains("L") || fields[DAY_OF_MONTH_INDEX].contains("W")) {
+			this.dayOfMonthFilter = Arrays.stream(fields[DAY_OF_MONTH_INDEX].split(","))
+				.map(LocalTimeCron::dayOfMonthMatcher)
 				.reduce(Predicate::or)
 				.orElseThrow();
-			fields[DAY_FIELD] = "*";
-			this.candidates = CronExpression.parse(String.join(" ", fields));
+			fields[DAY_OF_MONTH_INDEX] = "*";
+			this.candidateTimes = CronExpression.parse(String.join(" ", fields));
 		}
 		else {
-			this.days = (date) -> true;
-			this.candidates = cron;
+			this.dayOfMonthFilter = (date) -> true;
+			this.candidateTimes = cron;
 		}
 	}
 
-	boolean isEveryHour() {
-		return this.everyHour;
+	boolean matchesEveryHour() {
+		return this.matchesEveryHour;
 	}
 
 	@Nullable LocalDateTime next(LocalDateTime after) {
-		LocalDateTime next = this.candidates.next(after);
-		while (next != null && !this.days.test(next.toLocalDate())) {
-			if (next.getYear() - after.getYear() > MAX_YEARS) {
+		LocalDateTime next = this.candidateTimes.next(after);
+		while (next != null && !this.dayOfMonthFilter.test(next.toLocalDate())) {
+			if (next.getYear() - after.getYear() > MAX_YEARS_TO_SEARCH) {
 				return null;
 			}
-			next = this.candidates.next(next.with(LocalTime.MAX));
+			next = this.candidateTimes.next(next.with(LocalTime.MAX));
 		}
 		return next;
 	}

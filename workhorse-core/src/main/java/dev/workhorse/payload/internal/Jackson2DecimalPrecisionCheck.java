@@ -13,26 +13,26 @@ import com.fasterxml.jackson.databind.deser.std.NumberDeserializers.NumberDeseri
 
 /**
  * Passes the decimals that Jackson 2 reads as {@code Object} or {@code Number} to
- * {@link LostDigits}, which warns if they lose precision.
+ * {@link DecimalPrecisionCheck}, which warns if they lose precision.
  */
-public final class Jackson2Decimals extends BeanDeserializerModifier {
+public final class Jackson2DecimalPrecisionCheck extends BeanDeserializerModifier {
 
-	private final LostDigits digits = new LostDigits();
+	private final DecimalPrecisionCheck precisionCheck = new DecimalPrecisionCheck();
 
 	@Override
 	public JsonDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription bean,
 			JsonDeserializer<?> deserializer) {
-		return (deserializer.getClass() == NumberDeserializer.class) ? new CheckedNumbers() : deserializer;
+		return (deserializer.getClass() == NumberDeserializer.class) ? new CheckingNumberDeserializer() : deserializer;
 	}
 
-	private final class CheckedNumbers extends NumberDeserializer {
+	private final class CheckingNumberDeserializer extends NumberDeserializer {
 
 		@Override
 		public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
 			Object number = super.deserialize(parser, context);
 			if (number instanceof Double read && parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT)
-					&& parser.getTextLength() > LostDigits.SAFE_DIGITS) {
-				Jackson2Decimals.this.digits.check(parser.currentName(), parser.getText(), read);
+					&& parser.getTextLength() > DecimalPrecisionCheck.MAX_EXACT_DOUBLE_DIGITS) {
+				Jackson2DecimalPrecisionCheck.this.precisionCheck.warnIfDigitsLost(parser.currentName(), parser.getText(), read);
 			}
 			return number;
 		}
