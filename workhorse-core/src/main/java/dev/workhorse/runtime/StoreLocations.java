@@ -47,7 +47,7 @@ final class StoreLocations {
 
 	private static @Nullable Long readPostgresClusterId(ServedStore store) {
 		try {
-			return store.database.guard.cluster();
+			return store.database.guard.querySystemIdentifier();
 		}
 		catch (DataAccessException ex) {
 			// Treat the id of the PostgreSQL cluster as unknown. The privilege to read it

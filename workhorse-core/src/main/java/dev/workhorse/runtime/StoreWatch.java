@@ -41,7 +41,7 @@ final class StoreWatch extends Loop {
 			store.runtime.markActiveIfPollingNeeded();
 			store.runtime.stuckHandlersByQueue().forEach((queue, handlers) -> stuck.merge(queue, handlers, Integer::sum));
 		}
-		this.node.replaceSlots(stuck);
+		this.node.setExtraSlotsByQueue(stuck);
 		return INTERVAL;
 	}
 

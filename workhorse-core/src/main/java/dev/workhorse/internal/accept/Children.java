@@ -66,7 +66,7 @@ public final class Children {
 				.addValue("cancel_with_parent", child.options().isCancelledWithParent(), Types.BOOLEAN)
 				.addValue("depth", child.depth(), Types.SMALLINT);
 			return this.transaction.write("start a child", (session) -> {
-				session.prepareLock(child.parentId());
+				session.recordJobRunLock(child.parentId());
 				return session.jdbc().query(ACCEPT_CHILD, values, (row, index) -> readDecision(row));
 			});
 		});

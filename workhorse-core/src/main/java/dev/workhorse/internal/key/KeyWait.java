@@ -57,7 +57,7 @@ public final class KeyWait {
 	 * @param keys the keys
 	 * @param keyDescription supplies the description of the keys for the message
 	 * @param statement runs the statement; outside the caller's transaction, its SQL must
-	 * apply {@link Session#maxWait()}
+	 * apply {@link Session#lockTimeoutSetting()}
 	 * @return the answer
 	 */
 	public <T> T runWithWaitLimit(Session session, Collection<KeyDigest> keys, Supplier<String> keyDescription,
@@ -65,16 +65,16 @@ public final class KeyWait {
 		if (keys.isEmpty()) {
 			return statement.get();
 		}
-		Duration limit = (this.limit == null && session.isOwn()) ? DEFAULT_LIMIT : this.limit;
+		Duration limit = (this.limit == null && session.usesOwnTransaction()) ? DEFAULT_LIMIT : this.limit;
 		Duration selfDeadlockLimit = selfDeadlockLimit(session, keys, limit);
 		Duration maxWait = (selfDeadlockLimit != null) ? selfDeadlockLimit : limit;
-		session.hold(keys);
+		session.recordLocks(keys);
 		if (maxWait == null) {
 			return statement.get();
 		}
 		try {
-			if (session.isOwn()) {
-				session.limitWaits(maxWait);
+			if (session.usesOwnTransaction()) {
+				session.setLockTimeout(maxWait);
 				return statement.get();
 			}
 			return session.withLockTimeout(maxWait, statement);
@@ -94,11 +94,11 @@ public final class KeyWait {
 	 */
 	private static @Nullable Duration selfDeadlockLimit(Session session, Collection<KeyDigest> keys,
 			@Nullable Duration limit) {
-		if (session.isHeldBySuspended(keys)) {
+		if (session.isLockedBySuspendedTransaction(keys)) {
 			return SELF_DEADLOCK_WAIT;
 		}
-		boolean longer = limit == null || limit.compareTo(Session.MAX_WAIT_WHILE_SUSPENDED) > 0;
-		return (longer && session.isAnyRowHeldBySuspended()) ? Session.MAX_WAIT_WHILE_SUSPENDED : null;
+		boolean longer = limit == null || limit.compareTo(Session.SELF_DEADLOCK_TIMEOUT) > 0;
+		return (longer && session.suspendedTransactionHasUnknownLocks()) ? Session.SELF_DEADLOCK_TIMEOUT : null;
 	}
 
 }

@@ -124,7 +124,7 @@ public final class FirstStatement implements ConnectionHandle {
 			// JPA and COPY bypass the proxy. The driver's state shows whether they have
 			// already begun the transaction.
 			boolean alone = this.state == State.NONE_YET && !method.getName().endsWith("Batch")
-					&& DriverState.is(connection, TransactionState.IDLE);
+					&& DriverState.hasTransactionState(connection, TransactionState.IDLE);
 			this.state = State.NOT_ALONE;
 			try {
 				return call(statement, method, arguments);

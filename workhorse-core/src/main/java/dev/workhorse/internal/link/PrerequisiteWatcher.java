@@ -42,7 +42,7 @@ public final class PrerequisiteWatcher extends Loop {
 
 	public void onWatchedEnd(UUID jobId) {
 		boolean queued = this.ended.offer(jobId);
-		this.wakeUps.scheduled((queued) ? NOTICE_DELAY : Duration.ZERO);
+		this.wakeUps.wakePromoterAfter((queued) ? NOTICE_DELAY : Duration.ZERO);
 		wake();
 	}
 
@@ -51,7 +51,7 @@ public final class PrerequisiteWatcher extends Loop {
 		List<UUID> jobs = new ArrayList<>();
 		this.ended.drainTo(jobs);
 		if (!jobs.isEmpty() && !this.checker.checkDependentsOf(jobs)) {
-			this.wakeUps.scheduled(Duration.ZERO);
+			this.wakeUps.wakePromoterAfter(Duration.ZERO);
 		}
 		return UNTIL_WOKEN;
 	}

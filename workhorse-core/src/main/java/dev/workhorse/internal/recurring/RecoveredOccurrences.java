@@ -69,7 +69,7 @@ public final class RecoveredOccurrences {
 	 * overlap.
 	 */
 	public static void preventUnblocking(SchemaJdbc jdbc) {
-		jdbc.holdOff(UNBLOCK_LOCK_NAME);
+		jdbc.takeSharedLock(UNBLOCK_LOCK_NAME);
 	}
 
 }

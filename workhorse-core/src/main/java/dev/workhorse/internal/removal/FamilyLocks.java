@@ -80,7 +80,7 @@ final class FamilyLocks {
 			return true;
 		}
 		MapSqlParameterSource row = busy.get(0);
-		this.session.undo();
+		this.session.rollBackToSavepoint();
 		try {
 			this.session.withLockTimeout(HANDLER_TRANSACTION_GRACE_PERIOD, () -> executeAndCountRows(AWAIT_JOB_DATA, row));
 		}
@@ -88,7 +88,7 @@ final class FamilyLocks {
 			if (!Session.isLockTimeout(ex)) {
 				throw ex;
 			}
-			this.session.undo();
+			this.session.rollBackToSavepoint();
 			executeAndCountRows(END_JOB_TRANSACTIONS, row);
 			executeAndCountRows(AWAIT_JOB_DATA, row);
 		}

@@ -73,7 +73,7 @@ public final class JobLocks {
 	boolean lockAllOrAwaitHolder(List<UUID> jobIds) {
 		Optional<JobLockedElsewhere> busy = tryLock(jobIds);
 		if (busy.isPresent()) {
-			this.session.undo();
+			this.session.rollBackToSavepoint();
 			awaitLock(busy.get());
 		}
 		return busy.isEmpty();
@@ -83,7 +83,7 @@ public final class JobLocks {
 		return this.session.allOrNothing(() -> {
 			Optional<JobLockedElsewhere> busy = tryLock(jobIds);
 			while (busy.isPresent() && busy.get().lockedBefore() < minLocked) {
-				this.session.undo();
+				this.session.rollBackToSavepoint();
 				awaitLock(busy.get());
 				busy = tryLock(jobIds);
 			}

@@ -102,7 +102,7 @@ public final class SchemaExport {
 					+ SchemaScripts.upgradeInOneTransaction(schema, parseFromVersion(from), JobSchema.VERSION));
 		}
 		else {
-			out.print(CREATE_IF_ABSENT.formatted(SchemaName.inSql(schema), JobSchema.VERSION,
+			out.print(CREATE_IF_ABSENT.formatted(SchemaName.quoteIfKeyword(schema), JobSchema.VERSION,
 					SchemaScripts.creationSql(schema)));
 		}
 	}

@@ -119,7 +119,7 @@ final class SchemaUpgrade {
 		SchemaTransaction.run(this.dataSource, (connection, jdbc) -> {
 			SchemaMigrator.disableTimeouts(jdbc, "lock_timeout", "statement_timeout", "transaction_timeout");
 			for (String name : List.of(tables.log(), tables.lock())) {
-				String table = SchemaName.inSql(tables.schema()) + "." + name;
+				String table = SchemaName.quoteIfKeyword(tables.schema()) + "." + name;
 				if (JobSchema.isTrue(jdbc, "select to_regclass(?) is not null", table)) {
 					jdbc.execute("lock table " + table + " in share mode");
 				}

@@ -18,11 +18,11 @@ public final class NodeSetups {
 
 	private final SetupWarnings warnings;
 
-	private final Supplier<List<NodeSetup>> stored;
+	private final Supplier<List<NodeSetup>> storedSetups;
 
-	public NodeSetups(SetupWarnings warnings, Supplier<List<NodeSetup>> stored) {
+	public NodeSetups(SetupWarnings warnings, Supplier<List<NodeSetup>> storedSetups) {
 		this.warnings = warnings;
-		this.stored = stored;
+		this.storedSetups = storedSetups;
 	}
 
 	public static void register(Function<Object, @Nullable NodeSetups> accessor) {
@@ -42,7 +42,7 @@ public final class NodeSetups {
 	 * Add the warnings of another collector to those that this node reports about its
 	 * set-up.
 	 */
-	public void include(SetupWarnings further) {
+	public void includeWarnings(SetupWarnings further) {
 		this.warnings.include(further);
 	}
 
@@ -50,7 +50,7 @@ public final class NodeSetups {
 	 * List the running nodes of the current job store.
 	 */
 	public List<NodeSetup> list() {
-		return this.stored.get();
+		return this.storedSetups.get();
 	}
 
 }

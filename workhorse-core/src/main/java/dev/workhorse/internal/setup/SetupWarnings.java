@@ -29,35 +29,35 @@ public final class SetupWarnings {
 	 * per kind of warning, because subjects may come from requests or stored JSON.
 	 * Warnings about further subjects are dropped.
 	 */
-	static final int MAX_SUBJECTS = 100;
+	static final int MAX_SUBJECTS_PER_KIND = 100;
 
-	static final int MAX_LISTED = 5;
+	static final int MAX_LISTED_PER_KIND = 5;
 
 	static final int MAX_TEXT_LENGTH = 1_000;
 
-	private static final AtomicLong sequence = new AtomicLong();
+	private static final AtomicLong lastSharedSequence = new AtomicLong();
 
 	/**
 	 * The latest warnings from code that belongs to no particular node, such as a codec.
 	 * Each has a sequence number, so that a node lists only those reported after it was
 	 * created.
 	 */
-	private static final Map<Entry, Long> sharedEntries = new ConcurrentHashMap<>();
+	private static final Map<Entry, Long> sequenceBySharedWarning = new ConcurrentHashMap<>();
 
-	private final Map<SetupWarning, Map<String, String>> texts = new EnumMap<>(SetupWarning.class);
+	private final Map<SetupWarning, Map<String, String>> textsByKindAndSubject = new EnumMap<>(SetupWarning.class);
 
-	private final Set<SetupWarnings> included = new CopyOnWriteArraySet<>();
+	private final Set<SetupWarnings> includedCollectors = new CopyOnWriteArraySet<>();
 
-	private final long created = sequence.get();
+	private final long sharedSequenceAtCreation = lastSharedSequence.get();
 
-	private final boolean shared;
+	private final boolean sharesWithAllNodes;
 
 	public SetupWarnings() {
 		this(false);
 	}
 
-	private SetupWarnings(boolean shared) {
-		this.shared = shared;
+	private SetupWarnings(boolean sharesWithAllNodes) {
+		this.sharesWithAllNodes = sharesWithAllNodes;
 	}
 
 	/**
@@ -96,8 +96,8 @@ public final class SetupWarnings {
 		Object[] storable = Stream.of(arguments).map((each) -> (each instanceof LogOnly) ? "..." : each).toArray();
 		String text = shorten(MessageFormatter.arrayFormat(format, storable).getMessage());
 		if (add(warning, subject, text)) {
-			if (this.shared) {
-				share(new Entry(warning.label(), text));
+			if (this.sharesWithAllNodes) {
+				shareWithAllNodes(new Entry(warning.label(), text));
 			}
 			LoggerFactory.getLogger(warning.loggerName()).warn(message.getMessage(), message.getThrowable());
 		}
@@ -109,21 +109,21 @@ public final class SetupWarnings {
 	}
 
 	private synchronized boolean add(SetupWarning warning, String subject, String text) {
-		Map<String, String> known = this.texts.computeIfAbsent(warning, (name) -> new LinkedHashMap<>());
-		return known.size() < MAX_SUBJECTS && known.putIfAbsent(subject, text) == null;
+		Map<String, String> known = this.textsByKindAndSubject.computeIfAbsent(warning, (name) -> new LinkedHashMap<>());
+		return known.size() < MAX_SUBJECTS_PER_KIND && known.putIfAbsent(subject, text) == null;
 	}
 
-	private static void share(Entry entry) {
-		long number = sequence.incrementAndGet();
-		sharedEntries.put(entry, number);
-		sharedEntries.values().removeIf((earlier) -> earlier <= number - 10L * MAX_SUBJECTS);
+	private static void shareWithAllNodes(Entry entry) {
+		long number = lastSharedSequence.incrementAndGet();
+		sequenceBySharedWarning.put(entry, number);
+		sequenceBySharedWarning.values().removeIf((earlier) -> earlier <= number - 10L * MAX_SUBJECTS_PER_KIND);
 	}
 
 	/**
 	 * List the warnings of another source too, including those that it reports later.
 	 */
 	public void include(SetupWarnings other) {
-		this.included.add(other);
+		this.includedCollectors.add(other);
 	}
 
 	/**
@@ -137,27 +137,27 @@ public final class SetupWarnings {
 				continue;
 			}
 			List<String> all = texts(warning).distinct().toList();
-			all.stream().limit(MAX_LISTED).forEach((text) -> entries.add(new Entry(warning.label(), text)));
-			if (all.size() > MAX_LISTED) {
-				entries.add(new Entry(warning.label(), "The log has " + (all.size() - MAX_LISTED) + " more."));
+			all.stream().limit(MAX_LISTED_PER_KIND).forEach((text) -> entries.add(new Entry(warning.label(), text)));
+			if (all.size() > MAX_LISTED_PER_KIND) {
+				entries.add(new Entry(warning.label(), "The log has " + (all.size() - MAX_LISTED_PER_KIND) + " more."));
 			}
 		}
 		return entries;
 	}
 
 	private Stream<String> texts(SetupWarning warning) {
-		return Stream.concat(Stream.concat(ownTexts(warning).stream(), sharedTexts(warning)),
-				this.included.stream().flatMap((other) -> other.texts(warning)));
+		return Stream.concat(Stream.concat(ownTexts(warning).stream(), jvmWideTexts(warning)),
+				this.includedCollectors.stream().flatMap((other) -> other.texts(warning)));
 	}
 
 	private synchronized List<String> ownTexts(SetupWarning warning) {
-		return List.copyOf(this.texts.getOrDefault(warning, Map.of()).values());
+		return List.copyOf(this.textsByKindAndSubject.getOrDefault(warning, Map.of()).values());
 	}
 
-	private Stream<String> sharedTexts(SetupWarning warning) {
-		return sharedEntries.entrySet()
+	private Stream<String> jvmWideTexts(SetupWarning warning) {
+		return sequenceBySharedWarning.entrySet()
 			.stream()
-			.filter((each) -> each.getValue() > this.created && each.getKey().name().equals(warning.label()))
+			.filter((each) -> each.getValue() > this.sharedSequenceAtCreation && each.getKey().name().equals(warning.label()))
 			.sorted(Map.Entry.comparingByValue())
 			.map((each) -> each.getKey().text());
 	}

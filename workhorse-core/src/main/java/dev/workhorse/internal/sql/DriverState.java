@@ -24,7 +24,7 @@ public final class DriverState {
 	 * Whether the driver last saw the connection's transaction in the given state.
 	 * Returns {@code false} if a wrapper hides the driver.
 	 */
-	public static boolean is(Connection connection, TransactionState state) throws SQLException {
+	public static boolean hasTransactionState(Connection connection, TransactionState state) throws SQLException {
 		if (connection.isWrapperFor(BaseConnection.class)) {
 			return connection.unwrap(BaseConnection.class).getTransactionState() == state;
 		}

@@ -11,7 +11,7 @@ public final class SchemaName {
 	/**
 	 * Describes a valid schema name, for error messages.
 	 */
-	public static final String RULE = "a lower-case identifier of at most 63 letters, digits and underscores "
+	public static final String VALID_NAME_DESCRIPTION = "a lower-case identifier of at most 63 letters, digits and underscores "
 			+ "that does not begin with pg_";
 
 	private static final Pattern VALID = Pattern.compile("(?!pg_)[a-z_][a-z0-9_]{0,62}");
@@ -44,7 +44,7 @@ public final class SchemaName {
 	 * Quote a lower-case name if it is a keyword. Other names stay bare, because they are
 	 * part of the checksums of applied migrations.
 	 */
-	public static String inSql(String name) {
+	public static String quoteIfKeyword(String name) {
 		return (KEYWORDS.contains(name)) ? '"' + name + '"' : name;
 	}
 

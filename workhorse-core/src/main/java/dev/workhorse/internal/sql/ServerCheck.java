@@ -26,7 +26,7 @@ public final class ServerCheck {
 	 * Build the message that explains why an unsupported server cannot be used.
 	 * @param cure the advice on how to connect to another server
 	 */
-	public static String refusal(Connection connection, String cure) throws SQLException {
+	public static String unsupportedServerMessage(Connection connection, String cure) throws SQLException {
 		DatabaseMetaData server = connection.getMetaData();
 		return ("Workhorse needs PostgreSQL %d or later, but the DataSource connects to %s %d; %s. "
 				+ "To develop without PostgreSQL, add workhorse-spring-boot-starter-test, and start from a main class in "

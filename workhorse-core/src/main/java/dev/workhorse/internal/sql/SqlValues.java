@@ -58,7 +58,7 @@ public final class SqlValues {
 	 * that the statement truncated the text. Java adds the ellipsis, because not every
 	 * database encoding has that character.
 	 */
-	public static @Nullable String excerpt(ResultSet row, String column) throws SQLException {
+	public static @Nullable String textWithEllipsisIfCut(ResultSet row, String column) throws SQLException {
 		String text = row.getString(column);
 		return (row.getBoolean(column + "_cut")) ? text + "…" : text;
 	}

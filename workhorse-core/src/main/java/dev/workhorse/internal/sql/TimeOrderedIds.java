@@ -22,7 +22,7 @@ public final class TimeOrderedIds {
 	private final SecureRandom random = new SecureRandom();
 
 	/** The timestamp and the counter of the last id in this JVM. */
-	private static final AtomicLong last = new AtomicLong();
+	private static final AtomicLong lastTimestampAndCounter = new AtomicLong();
 
 	/**
 	 * Generate an id.
@@ -32,7 +32,7 @@ public final class TimeOrderedIds {
 		long now = System.currentTimeMillis() << COUNTER_BITS;
 		// If the counter overflows or the clock is set back, the timestamp runs ahead of
 		// the clock, so that ids keep increasing.
-		long next = last.updateAndGet((before) -> Math.max(before + 1, now));
+		long next = lastTimestampAndCounter.updateAndGet((before) -> Math.max(before + 1, now));
 		long most = ((next >>> COUNTER_BITS) << 16) | VERSION | (next & COUNTER_MASK);
 		long least = VARIANT | (this.random.nextLong() >>> 2);
 		return new UUID(most, least);

@@ -32,7 +32,7 @@ public record DatabaseId(String name, long serverStart, boolean standby) {
 	/**
 	 * Read the server's system identifier, which its standbys share.
 	 */
-	static long cluster(Connection connection) throws SQLException {
+	static long querySystemIdentifier(Connection connection) throws SQLException {
 		try (Statement statement = connection.createStatement();
 				ResultSet row = statement.executeQuery("select system_identifier from pg_control_system()")) {
 			row.next();

@@ -23,13 +23,13 @@ public record Settings(Map<String, String> values) {
 	 * a handful of rows. It would also scan a table once per job, which looks cheap if
 	 * nearly all links or children belong to one job.
 	 */
-	public static final Settings FOR_MANY_JOBS = new Settings(Map.of("jit", "off", "enable_seqscan", "off"));
+	public static final Settings NO_JIT_OR_SEQSCAN = new Settings(Map.of("jit", "off", "enable_seqscan", "off"));
 
 	/**
 	 * The planner settings of the worker's connections. They force generic plans, because
 	 * planning would cost more than changing a job.
 	 */
-	public static final Settings LIKE_WORKER = new Settings(Map.of("jit", "off", "plan_cache_mode",
+	public static final Settings WORKER_PLANNER_SETTINGS = new Settings(Map.of("jit", "off", "plan_cache_mode",
 			"force_generic_plan", "enable_seqscan", "off", "enable_bitmapscan", "off"));
 
 	private static final SqlStatement CHANGE_SETTINGS = SqlStatement.load(Settings.class, "change-settings.sql");

@@ -19,7 +19,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class UnreportedTransaction extends Transaction {
 
-	private final Runnable outcomeUnknown;
+	private final Runnable onUnknownOutcome;
 
 	private final boolean onlyTransactionOfThread;
 
@@ -27,9 +27,9 @@ final class UnreportedTransaction extends Transaction {
 
 	private final boolean defaultIsolation;
 
-	private UnreportedTransaction(BoundConnection connection, Runnable outcomeUnknown) {
+	private UnreportedTransaction(BoundConnection connection, Runnable onUnknownOutcome) {
 		super(connection);
-		this.outcomeUnknown = outcomeUnknown;
+		this.onUnknownOutcome = onUnknownOutcome;
 		this.onlyTransactionOfThread = isOnlyTransaction(connection);
 		this.readOnly = (this.onlyTransactionOfThread)
 				? TransactionSynchronizationManager.isCurrentTransactionReadOnly()
@@ -40,15 +40,15 @@ final class UnreportedTransaction extends Transaction {
 
 	/**
 	 * Find the transaction on a bound connection.
-	 * @param outcomeUnknown called if calls join a transaction whose end cannot be seen
+	 * @param onUnknownOutcome called if calls join a transaction whose end cannot be seen
 	 * @return the transaction, or {@code null} if the connection is bound only because it
 	 * was used during a transaction on another resource
 	 */
-	static @Nullable Transaction find(DataSource dataSource, BoundConnection connection, Runnable outcomeUnknown) {
+	static @Nullable Transaction find(DataSource dataSource, BoundConnection connection, Runnable onUnknownOutcome) {
 		if (isBoundWithoutTransaction(dataSource, connection.holder())) {
 			return null;
 		}
-		UnreportedTransaction transaction = new UnreportedTransaction(connection, outcomeUnknown);
+		UnreportedTransaction transaction = new UnreportedTransaction(connection, onUnknownOutcome);
 		if (transaction.hasEnded()) {
 			transaction.end(false);
 		}
@@ -57,7 +57,7 @@ final class UnreportedTransaction extends Transaction {
 			ofThread().push(transaction);
 		}
 		else {
-			outcomeUnknown.run();
+			onUnknownOutcome.run();
 		}
 		return transaction;
 	}
@@ -67,7 +67,7 @@ final class UnreportedTransaction extends Transaction {
 		// transaction on another resource is marked as synchronized, but has no active
 		// JDBC transaction. The connection of a JPA transaction is marked as neither.
 		return key instanceof DataSource dataSource && resource instanceof ConnectionHolder holder
-				&& holder.isSynchronizedWithTransaction() && !new JdbcProbe(dataSource).seesTransaction();
+				&& holder.isSynchronizedWithTransaction() && !new JdbcTransactionDetector(dataSource).seesTransaction();
 	}
 
 	private boolean hasEnded() {
@@ -102,13 +102,13 @@ final class UnreportedTransaction extends Transaction {
 
 	@Override
 	boolean isConnectionFree() {
-		return this.connection.is(TransactionState.IDLE) || (this.onlyTransactionOfThread
-				&& this.connection.is(TransactionState.OPEN) && !this.connection.hasWrites());
+		return this.connection.hasTransactionState(TransactionState.IDLE) || (this.onlyTransactionOfThread
+				&& this.connection.hasTransactionState(TransactionState.OPEN) && !this.connection.hasWrites());
 	}
 
 	@Override
 	public void afterCommit() {
-		if (this.onlyTransactionOfThread || this.connection.is(TransactionState.IDLE)) {
+		if (this.onlyTransactionOfThread || this.connection.hasTransactionState(TransactionState.IDLE)) {
 			end(true);
 		}
 	}
@@ -121,11 +121,11 @@ final class UnreportedTransaction extends Transaction {
 				// it had already committed. So nothing else will commit what Workhorse
 				// has written since.
 				beforeCompletion();
-				this.connection.commitAfterEnd();
+				this.connection.commitLateWrites();
 				end(true);
 			}
-			else if (!this.actions.isEmpty() && this.connection.is(TransactionState.OPEN)) {
-				this.outcomeUnknown.run();
+			else if (!this.actions.isEmpty() && this.connection.hasTransactionState(TransactionState.OPEN)) {
+				this.onUnknownOutcome.run();
 			}
 		}
 		finally {
@@ -138,9 +138,9 @@ final class UnreportedTransaction extends Transaction {
 	 * Checks whether a JDBC transaction is active on a {@code DataSource}. Spring exposes
 	 * that flag only to subclasses of its transaction manager.
 	 */
-	private static final class JdbcProbe extends DataSourceTransactionManager {
+	private static final class JdbcTransactionDetector extends DataSourceTransactionManager {
 
-		JdbcProbe(DataSource dataSource) {
+		JdbcTransactionDetector(DataSource dataSource) {
 			super(dataSource);
 		}
 

@@ -21,11 +21,11 @@ public final class PayloadErrors extends BeanPropertyBindingResult {
 	 * If the message of a validation error starts with this prefix, the error is only
 	 * counted, and not kept.
 	 */
-	public static final String UNDESCRIBED = "\0";
+	public static final String COUNT_ONLY_MESSAGE_PREFIX = "\0";
 
-	private final Map<String, FieldError> firstOfField = new HashMap<>();
+	private final Map<String, FieldError> firstErrorByField = new HashMap<>();
 
-	private int undescribed;
+	private int omittedErrorCount;
 
 	public PayloadErrors(Object payload) {
 		super(payload, "payload", false, 0);
@@ -33,19 +33,19 @@ public final class PayloadErrors extends BeanPropertyBindingResult {
 
 	@Override
 	public void addError(ObjectError error) {
-		if (String.valueOf(error.getDefaultMessage()).startsWith(UNDESCRIBED)) {
-			this.undescribed++;
+		if (String.valueOf(error.getDefaultMessage()).startsWith(COUNT_ONLY_MESSAGE_PREFIX)) {
+			this.omittedErrorCount++;
 			return;
 		}
 		super.addError(error);
 		if (error instanceof FieldError field) {
-			this.firstOfField.putIfAbsent(field.getField(), field);
+			this.firstErrorByField.putIfAbsent(field.getField(), field);
 		}
 	}
 
 	@Override
 	public int getErrorCount() {
-		return super.getErrorCount() + this.undescribed;
+		return super.getErrorCount() + this.omittedErrorCount;
 	}
 
 	@Override
@@ -57,7 +57,7 @@ public final class PayloadErrors extends BeanPropertyBindingResult {
 	// implementation searches all earlier errors each time.
 	@Override
 	public @Nullable FieldError getFieldError(String field) {
-		return (field.endsWith("*")) ? super.getFieldError(field) : this.firstOfField.get(fixedField(field));
+		return (field.endsWith("*")) ? super.getFieldError(field) : this.firstErrorByField.get(fixedField(field));
 	}
 
 	// Spring reads each rejected value through a getter. A payload class need not have

@@ -26,14 +26,14 @@ public final class Violations {
 
 	private final List<Violation> listed = new ArrayList<>();
 
-	private final Predicate<Class<?>> supported;
+	private final Predicate<Class<?>> validatorSupportsType;
 
 	private final BiConsumer<Object, Errors> validator;
 
 	private int count;
 
-	public Violations(Object value, Predicate<Class<?>> supported, BiConsumer<Object, Errors> validator) {
-		this.supported = supported;
+	public Violations(Object value, Predicate<Class<?>> validatorSupportsType, BiConsumer<Object, Errors> validator) {
+		this.validatorSupportsType = validatorSupportsType;
 		this.validator = validator;
 		visit(value, "", true);
 	}
@@ -49,7 +49,7 @@ public final class Violations {
 	private void visit(@Nullable Object value, String path, boolean root) {
 		// Skip nested JDK classes, because they have no constraints.
 		if (value != null && (root || !value.getClass().getName().startsWith("java."))
-				&& this.supported.test(value.getClass())) {
+				&& this.validatorSupportsType.test(value.getClass())) {
 			validate(value, path);
 		}
 		Object container = (value instanceof Object[] array) ? Arrays.asList(array) : value;

@@ -18,17 +18,17 @@ public final class Idleness {
 	 * shorter than {@link #IDLE_AFTER}, so when a notification is skipped, the previous
 	 * one still keeps the other nodes from treating the store as idle.
 	 */
-	private static final Duration ANNOUNCE_INTERVAL = Duration.ofSeconds(1);
+	private static final Duration MIN_CHANGE_NOTIFICATION_INTERVAL = Duration.ofSeconds(1);
 
 	private static final Duration IDLE_AFTER = Duration.ofSeconds(3);
 
-	private final AtomicBoolean slowedDown = new AtomicBoolean();
+	private final AtomicBoolean loopsSlowedDown = new AtomicBoolean();
 
 	private final List<Runnable> wakeActions = new CopyOnWriteArrayList<>();
 
 	private volatile long lastActiveAt = NodeClock.nanos();
 
-	private volatile long nextAnnouncement = NodeClock.nanos();
+	private volatile long nextChangeNotificationNanos = NodeClock.nanos();
 
 	private final WakeUps wakeUps;
 
@@ -43,8 +43,8 @@ public final class Idleness {
 	 */
 	public void announceChange() {
 		long now = NodeClock.nanos();
-		if (now - this.nextAnnouncement >= 0) {
-			this.nextAnnouncement = now + ANNOUNCE_INTERVAL.toNanos();
+		if (now - this.nextChangeNotificationNanos >= 0) {
+			this.nextChangeNotificationNanos = now + MIN_CHANGE_NOTIFICATION_INTERVAL.toNanos();
 			this.wakeUps.storeChanged();
 		}
 	}
@@ -60,11 +60,11 @@ public final class Idleness {
 	 * Whether the store is idle, so that a loop may lengthen its wait. If so, the next
 	 * activity runs the actions that were added with {@link #onActive}.
 	 */
-	public boolean mayRest() {
+	public boolean maySlowDownPolling() {
 		if (duration().compareTo(IDLE_AFTER) < 0) {
 			return false;
 		}
-		this.slowedDown.set(true);
+		this.loopsSlowedDown.set(true);
 		// Check again, because activity just before the flag was set has woken no loop.
 		return duration().compareTo(IDLE_AFTER) >= 0;
 	}
@@ -75,7 +75,7 @@ public final class Idleness {
 
 	public void noteActivity() {
 		this.lastActiveAt = NodeClock.nanos();
-		if (this.slowedDown.compareAndSet(true, false)) {
+		if (this.loopsSlowedDown.compareAndSet(true, false)) {
 			this.wakeActions.forEach(Runnable::run);
 		}
 	}

@@ -31,7 +31,7 @@ public record ScanHint(Duration age, List<UUID> predecessors, boolean urgent) {
 	 * Tells the receiver to look through the whole queue at once, because any of its jobs
 	 * may be able to start.
 	 */
-	public static final ScanHint ANYWHERE = new ScanHint(ANY_AGE, List.of(), true);
+	public static final ScanHint WHOLE_QUEUE = new ScanHint(ANY_AGE, List.of(), true);
 
 	/**
 	 * Names no particular place to look, because the next claim reads the jobs in
@@ -49,7 +49,7 @@ public record ScanHint(Duration age, List<UUID> predecessors, boolean urgent) {
 		return new ScanHint(age, List.of(), false);
 	}
 
-	public static ScanHint behind(UUID predecessor) {
+	public static ScanHint afterJobEnded(UUID predecessor) {
 		return new ScanHint(Duration.ZERO, List.of(predecessor), true);
 	}
 
@@ -58,14 +58,14 @@ public record ScanHint(Duration age, List<UUID> predecessors, boolean urgent) {
 	 * ({@code predecessors}), the result keeps the latest ones, and tells the receiver to
 	 * look at ready jobs of any age instead.
 	 */
-	public ScanHint and(ScanHint later) {
+	public ScanHint mergeWith(ScanHint later) {
 		List<UUID> all = Stream.concat(this.predecessors.stream(), later.predecessors.stream()).toList();
 		int excess = Math.max(0, all.size() - MAX_PREDECESSORS);
 		return new ScanHint((excess > 0) ? ANY_AGE : Collections.max(List.of(this.age, later.age)),
 				List.copyOf(all.subList(excess, all.size())), this.urgent || later.urgent);
 	}
 
-	public ScanHint after(Duration time) {
+	public ScanHint agedBy(Duration time) {
 		return new ScanHint(Collections.min(List.of(this.age.plus(time), ANY_AGE)), this.predecessors, this.urgent);
 	}
 

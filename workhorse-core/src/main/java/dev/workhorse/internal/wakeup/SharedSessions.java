@@ -27,7 +27,7 @@ import org.springframework.jdbc.support.JdbcUtils;
  */
 final class SharedSessions {
 
-	private static final int PID_COMPARISONS = 20;
+	private static final int MAX_BACKEND_PID_CHECKS = 20;
 
 	private static final Duration MAX_CONNECTION_WAIT = Duration.ofSeconds(2);
 
@@ -52,7 +52,7 @@ final class SharedSessions {
 				(task) -> SharedThreads.newThread("pooler-check", task).start());
 		try {
 			Connection other = second.get(MAX_CONNECTION_WAIT.toMillis(), TimeUnit.MILLISECONDS);
-			for (int i = 0; i < PID_COMPARISONS; i++) {
+			for (int i = 0; i < MAX_BACKEND_PID_CHECKS; i++) {
 				if (backendPid(other) == session || backendPid(connection) != session) {
 					return true;
 				}

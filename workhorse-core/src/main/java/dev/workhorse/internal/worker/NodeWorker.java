@@ -24,7 +24,7 @@ public final class NodeWorker {
 
 	private final ScheduledExecutorService timer;
 
-	private final Map<String, QueueSlots> slots = new HashMap<>();
+	private final Map<String, QueueSlots> slotsByQueue = new HashMap<>();
 
 	private final CrashQuarantine crashQuarantine = new CrashQuarantine();
 
@@ -35,7 +35,7 @@ public final class NodeWorker {
 		this.timer = timer;
 		ThreadFactory threads = SharedThreads.withoutInheritance(settings.handlerThreads());
 		settings.queues()
-			.forEach((queue, limits) -> this.slots.put(queue,
+			.forEach((queue, limits) -> this.slotsByQueue.put(queue,
 					new QueueSlots(limits.concurrency(), threads, this.timer)));
 	}
 
@@ -56,7 +56,7 @@ public final class NodeWorker {
 	}
 
 	QueueSlots slots(String queue) {
-		return Objects.requireNonNull(this.slots.get(queue));
+		return Objects.requireNonNull(this.slotsByQueue.get(queue));
 	}
 
 	/**
@@ -64,15 +64,15 @@ public final class NodeWorker {
 	 * unresponsive database. The extra capacity stays until the next call of this method.
 	 * @param stuck the number of such handlers by queue
 	 */
-	public void replaceSlots(Map<String, Integer> stuck) {
-		this.slots.forEach((queue, slots) -> slots.replace(stuck.getOrDefault(queue, 0)));
+	public void setExtraSlotsByQueue(Map<String, Integer> stuck) {
+		this.slotsByQueue.forEach((queue, slots) -> slots.replace(stuck.getOrDefault(queue, 0)));
 	}
 
 	/**
 	 * End the threads, after the workers of all stores have stopped.
 	 */
 	public void close() {
-		this.slots.values().forEach(QueueSlots::close);
+		this.slotsByQueue.values().forEach(QueueSlots::close);
 		this.timer.shutdownNow();
 	}
 

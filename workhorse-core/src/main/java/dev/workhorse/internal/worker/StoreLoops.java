@@ -23,18 +23,18 @@ public record StoreLoops(String store, Idleness idleness) {
 	public static final String MDC_KEY = "workhorse.store";
 
 	/** How many times longer an idle store waits between polls and between clean-ups. */
-	public static final int IDLE_FACTOR = 30;
+	public static final int IDLE_WAIT_MULTIPLIER = 30;
 
-	public void host(Loop loop, ScheduledExecutorService threads) {
-		loop.runOn(on(threads));
+	public void runOnSharedThreads(Loop loop, ScheduledExecutorService threads) {
+		loop.runOn(loopHostOn(threads));
 	}
 
-	public LoopHost on(ScheduledExecutorService threads) {
+	public LoopHost loopHostOn(ScheduledExecutorService threads) {
 		return new LoopHost() {
 
 			@Override
 			public Future<?> schedule(Runnable round, long delayNanos) {
-				return threads.schedule(() -> run(round), delayNanos, TimeUnit.NANOSECONDS);
+				return threads.schedule(() -> runWithStoreInMdc(round), delayNanos, TimeUnit.NANOSECONDS);
 			}
 
 			@Override
@@ -45,7 +45,7 @@ public record StoreLoops(String store, Idleness idleness) {
 		};
 	}
 
-	private void run(Runnable round) {
+	private void runWithStoreInMdc(Runnable round) {
 		try {
 			MDC.put(MDC_KEY, this.store);
 		}
@@ -67,7 +67,7 @@ public record StoreLoops(String store, Idleness idleness) {
 	 */
 	public void slowDown(Loop loop, Duration regular, int factor) {
 		loop.adjustWaits(
-				(wait) -> (wait.equals(regular) && this.idleness.mayRest()) ? wait.multipliedBy(factor) : wait);
+				(wait) -> (wait.equals(regular) && this.idleness.maySlowDownPolling()) ? wait.multipliedBy(factor) : wait);
 		this.idleness.onActive(() -> loop.wake(regular));
 	}
 

@@ -32,7 +32,7 @@ public record WorkerSettings(String name, Map<String, QueueSettings> queues, Dur
 	private static final int CLAIMED_PAYLOAD_HEAP_DIVISOR = 16;
 
 	/** A payload of up to this many bytes always comes with its claim. */
-	private static final int SHORT_PAYLOAD_BYTES = 2_048;
+	private static final int ALWAYS_CLAIMED_PAYLOAD_BYTES = 2_048;
 
 	public WorkerSettings {
 		queues = Map.copyOf(queues);
@@ -61,7 +61,7 @@ public record WorkerSettings(String name, Map<String, QueueSettings> queues, Dur
 	/**
 	 * How many jobs run at once.
 	 */
-	public int slots() {
+	public int totalConcurrency() {
 		return this.queues.values().stream().mapToInt(QueueSettings::concurrency).sum();
 	}
 
@@ -70,10 +70,10 @@ public record WorkerSettings(String name, Map<String, QueueSettings> queues, Dur
 	 * payload is read when its attempt begins, so that waiting jobs take a small part of
 	 * the heap.
 	 */
-	int longestClaimedPayload() {
-		long jobs = slots() + (long) this.queues.size() * QueueDispatcher.MAX_PREFETCHED_JOBS;
+	int maxClaimedPayloadBytes() {
+		long jobs = totalConcurrency() + (long) this.queues.size() * QueueDispatcher.MAX_PREFETCHED_JOBS;
 		long each = Runtime.getRuntime().maxMemory() / CLAIMED_PAYLOAD_HEAP_DIVISOR / Math.max(1, jobs);
-		return (int) Math.max(SHORT_PAYLOAD_BYTES, Math.min(Integer.MAX_VALUE, each));
+		return (int) Math.max(ALWAYS_CLAIMED_PAYLOAD_BYTES, Math.min(Integer.MAX_VALUE, each));
 	}
 
 }

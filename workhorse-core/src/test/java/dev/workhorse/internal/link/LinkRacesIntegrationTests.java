@@ -302,7 +302,7 @@ class LinkRacesIntegrationTests extends AbstractLinkTests {
 				}));
 			database.awaitLockWaiters(1);
 			Polling.await("a longer wait than a suspended transaction allows")
-				.until(() -> call.isDone() || blocksForLongerThan(Session.MAX_WAIT_WHILE_SUSPENDED.plusMillis(300)));
+				.until(() -> call.isDone() || blocksForLongerThan(Session.SELF_DEADLOCK_TIMEOUT.plusMillis(300)));
 			assertThat(call).isNotDone();
 			return call;
 		});

@@ -55,7 +55,7 @@ class ReviewIntegrationTests {
 	void laterWarningIsStoredWithinAMinuteWithoutACleanUp() {
 		Workhorse node = start();
 		SetupWarnings warnings = new SetupWarnings();
-		NodeSetups.of(node).include(warnings);
+		NodeSetups.of(node).includeWarnings(warnings);
 		warnings.report(SetupWarning.PROPERTIES, "Unknown property");
 		Loops.of(node).advanceAndRun(MINUTE);
 		assertThat(database.jdbc().queryForList("select unnest(warning_texts) from workhorse.node_setup", String.class))

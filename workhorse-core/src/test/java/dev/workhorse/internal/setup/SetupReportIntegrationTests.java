@@ -140,7 +140,7 @@ class SetupReportIntegrationTests {
 		Workhorse web = this.nodes.start((builder) -> builder.name("web")
 			.workerEnabled(false)
 			.retention(Duration.ofMillis(1), Duration.ofMillis(2), Duration.ofMillis(3)));
-		NodeSetups.of(web).include(this.warnings);
+		NodeSetups.of(web).includeWarnings(this.warnings);
 		return web;
 	}
 

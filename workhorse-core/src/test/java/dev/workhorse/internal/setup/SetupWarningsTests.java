@@ -51,12 +51,12 @@ class SetupWarningsTests {
 
 	@Test
 	void logAndListAreBounded() {
-		for (int i = 0; i < 2 * SetupWarnings.MAX_SUBJECTS; i++) {
+		for (int i = 0; i < 2 * SetupWarnings.MAX_SUBJECTS_PER_KIND; i++) {
 			this.warnings.report(SetupWarning.UNREAD_JSON, "{} {}", i, "x".repeat(5_000));
 		}
-		assertThat(this.logs.warnings()).hasSize(SetupWarnings.MAX_SUBJECTS);
+		assertThat(this.logs.warnings()).hasSize(SetupWarnings.MAX_SUBJECTS_PER_KIND);
 		assertThat(this.warnings.list()).extracting(Entry::text)
-			.hasSize(SetupWarnings.MAX_LISTED + 1)
+			.hasSize(SetupWarnings.MAX_LISTED_PER_KIND + 1)
 			.allMatch((text) -> text.length() <= SetupWarnings.MAX_TEXT_LENGTH)
 			.endsWith("The log has 95 more.");
 	}

@@ -88,7 +88,7 @@ class ScanHintsIntegrationTests {
 	void scanHintOfACancelledJobPointsToItsKey() {
 		UUID job = this.node.queue().enqueue("other", 1);
 		this.node.jobs().cancel(job, AUDIT);
-		assertThat(this.removed).containsExactly(ScanHint.behind(job));
+		assertThat(this.removed).containsExactly(ScanHint.afterJobEnded(job));
 	}
 
 	@Test
@@ -97,7 +97,7 @@ class ScanHintsIntegrationTests {
 			this.removed.clear();
 			JobSearch search = JobSearch.all().among(List.of(this.node.queue().enqueue("other", 1)));
 			this.node.jobs().completeBulk(this.node.jobs().prepareBulk(action, search).id(), AUDIT);
-			assertThat(this.removed).as("%s", action).containsOnly(ScanHint.ANYWHERE);
+			assertThat(this.removed).as("%s", action).containsOnly(ScanHint.WHOLE_QUEUE);
 		}
 	}
 

@@ -34,8 +34,8 @@ class WakeUpsTests {
 
 	@Test
 	void otherNodesHearOfJobsOnlyIfThisNodeCannotStartThem() {
-		Runnable ready = () -> this.wakeUps.ready("q", List.of("work"));
-		Runnable freed = () -> this.wakeUps.freed("q", JOB, "key");
+		Runnable ready = () -> this.wakeUps.jobsReady("q", List.of("work"));
+		Runnable freed = () -> this.wakeUps.concurrencyCapacityFreed("q", JOB, "key");
 		assertCalls(ready, "worker.dispatchLocally", "queues.onReady", "others.announceReady");
 		assertCalls(freed, "worker.dispatchLocally", "queues.onFreed", "others.announceReady");
 		this.startsHere = true;
@@ -45,29 +45,29 @@ class WakeUpsTests {
 
 	@Test
 	void hintsForAllNodesGoToOtherNodesFirst() {
-		assertCalls(() -> this.wakeUps.accepted("q", 0), "others.announceReady", "queues.onReady");
-		assertCalls(() -> this.wakeUps.freedForAllNodes("q", "key"), "others.announceReady", "queues.onFreed");
-		assertCalls(() -> this.wakeUps.removed(ScanHint.ANYWHERE), "others.announceRemoved", "queues.onRemoved");
-		assertCalls(this.wakeUps::signalled, "others.announceSignal", "queues.onScheduled");
-		assertCalls(this.wakeUps::linksChanged, "others.announceSignal", "queues.onScheduled");
+		assertCalls(() -> this.wakeUps.announceDueJob("q", 0), "others.announceReady", "queues.onReady");
+		assertCalls(() -> this.wakeUps.broadcastKeyBelowLimit("q", "key"), "others.announceReady", "queues.onFreed");
+		assertCalls(() -> this.wakeUps.jobsRemovedFromQueues(ScanHint.WHOLE_QUEUE), "others.announceRemoved", "queues.onRemoved");
+		assertCalls(this.wakeUps::jobSignalled, "others.announceSignal", "queues.onScheduled");
+		assertCalls(this.wakeUps::dependenciesChanged, "others.announceSignal", "queues.onScheduled");
 		assertCalls(this.wakeUps::pauseChanged, "others.announceSignal", "queues.onPauseChange");
 		assertCalls(this.wakeUps::eventEmitted, "others.announceEvent", "queues.onEvent");
 		assertCalls(this.wakeUps::revokeClaimsAhead, "others.revokeClaimsAhead", "queues.onClaimsAheadRevoked");
-		assertCalls(() -> this.wakeUps.awaited(JOB), "others.flush", "worker.onAwaited");
+		assertCalls(() -> this.wakeUps.callerAwaitsResult(JOB), "others.flush", "worker.onAwaited");
 	}
 
 	@Test
 	void requestsAboutRunningJobsStayOnThisNode() {
-		assertCalls(() -> this.wakeUps.superseded(JOB), "worker.onSuperseded", "running.onSuperseded");
+		assertCalls(() -> this.wakeUps.jobSuperseded(JOB), "worker.onSuperseded", "running.onSuperseded");
 		assertCalls(() -> this.wakeUps.cancelRequested(JOB, true), "running.onCancelRequested");
-		assertCalls(() -> this.wakeUps.erased(JOB), "running.onErased");
+		assertCalls(() -> this.wakeUps.jobDataErased(JOB), "running.onErased");
 	}
 
 	@Test
 	void scheduledJobIsAnnouncedOnlyByOneOfSeveralStores() {
-		assertCalls(() -> this.wakeUps.accepted("q", 1), "queues.onScheduled");
+		assertCalls(() -> this.wakeUps.announceDueJob("q", 1), "queues.onScheduled");
 		this.wakeUps.connectIdleness(new Idleness(this.wakeUps));
-		assertCalls(() -> this.wakeUps.accepted("q", 1), "others.announceChange", "queues.onScheduled");
+		assertCalls(() -> this.wakeUps.announceDueJob("q", 1), "others.announceChange", "queues.onScheduled");
 	}
 
 	@Test
@@ -82,8 +82,8 @@ class WakeUpsTests {
 	@Test
 	void stoppedWorkerHearsNothing() {
 		this.wakeUps.disconnectWorker();
-		assertCalls(() -> this.wakeUps.ready("q", List.of("work")), "others.announceReady");
-		assertCalls(() -> this.wakeUps.superseded(JOB));
+		assertCalls(() -> this.wakeUps.jobsReady("q", List.of("work")), "others.announceReady");
+		assertCalls(() -> this.wakeUps.jobSuperseded(JOB));
 	}
 
 	private void assertCalls(Runnable wakeUp, String... expected) {

@@ -119,7 +119,7 @@ class PlatformIntegrationTests {
 		assertThat(
 				database.jdbc().queryForList("select word from pg_get_keywords() where catcode <> 'U'", String.class))
 			.isNotEmpty()
-			.allSatisfy((word) -> assertThat(SchemaName.inSql(word)).isEqualTo('"' + word + '"'));
+			.allSatisfy((word) -> assertThat(SchemaName.quoteIfKeyword(word)).isEqualTo('"' + word + '"'));
 	}
 
 	@Test

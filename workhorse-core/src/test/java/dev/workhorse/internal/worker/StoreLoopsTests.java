@@ -46,7 +46,7 @@ class StoreLoopsTests {
 
 	@Test
 	void loopIsNamedWithItsStore() {
-		LoopHost host = new StoreLoops("acme", null).on(null);
+		LoopHost host = new StoreLoops("acme", null).loopHostOn(null);
 		assertThat(host.describe("heartbeat")).isEqualTo("heartbeat of job store 'acme'");
 	}
 

@@ -58,7 +58,7 @@ public final class CitusSupport implements DistributedSchemas {
 
 	private static void requireValidSchemaName(String schema) {
 		if (!SchemaName.isValid(schema)) {
-			throw new InvalidRequestException("schema", SchemaName.RULE, "'" + schema + "'");
+			throw new InvalidRequestException("schema", SchemaName.VALID_NAME_DESCRIPTION, "'" + schema + "'");
 		}
 	}
 

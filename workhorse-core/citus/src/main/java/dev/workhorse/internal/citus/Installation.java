@@ -161,7 +161,7 @@ final class Installation {
 			addIfNotInstalled(writer.identityTriggerFunction(function, column, row.getString("sequence")));
 			if (!row.getBoolean("has_trigger")) {
 				this.pendingStatements.add("create trigger %s before insert on %s.%s for each row execute function %s()"
-					.formatted(ShardNames.PREFIX + column, SchemaName.inSql(this.schema), table,
+					.formatted(ShardNames.PREFIX + column, SchemaName.quoteIfKeyword(this.schema), table,
 							names.generatedFunctionName(function)));
 			}
 		}, ShardNames.PREFIX, this.schema, this.workhorseObjectNames);
@@ -171,7 +171,7 @@ final class Installation {
 	// primary key. In a shared schema the table belongs to the application, so it is left
 	// alone.
 	private void addChangelogReplicaIdentity() {
-		String table = SchemaName.inSql(this.schema) + ".databasechangelog";
+		String table = SchemaName.quoteIfKeyword(this.schema) + ".databasechangelog";
 		if (queryIsTrue(LACKS_REPLICA_IDENTITY + " and has_table_privilege(to_regclass(?), 'select')", table, table)
 				&& queryIsTrue("select bool_and(author = 'workhorse') from " + table)) {
 			this.pendingStatements.add("alter table " + table + " replica identity full");

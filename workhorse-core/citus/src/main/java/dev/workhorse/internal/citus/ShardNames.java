@@ -47,7 +47,7 @@ final class ShardNames {
 	 * @param viewDefinitionsByName the query of each view
 	 */
 	ShardNames(String schema, Map<String, String> shardNamesByTable, Map<String, String> viewDefinitionsByName, SchemaFunctions functions) {
-		this.schemaPrefix = SchemaName.inSql(schema) + ".";
+		this.schemaPrefix = SchemaName.quoteIfKeyword(schema) + ".";
 		this.shardNamesByTable = shardNamesByTable;
 		this.viewDefinitionsByName = viewDefinitionsByName;
 		this.copiedFunctions = functions.containingOrCalling(String.join("|", regexForAnyOf(shardNamesByTable.keySet()),

@@ -167,7 +167,7 @@ final class StatementFunction {
 				+ joinOutputColumns((column) -> " as \"" + column.name() + "\"")
 				+ " from (select count(*) as n from workhorse.key_secret) as here cross join lateral workhorse."
 				+ ShardNames.PREFIX + name() + "(here.n" + arguments + ") as result";
-		return this.statement.asCall(query).inSchema(schema);
+		return this.statement.asFunctionCall(query).inSchema(schema);
 	}
 
 	private String joinOutputColumns(Function<NameAndType, String> suffix) {

@@ -28,9 +28,9 @@ record BulkErase(WakeUps wakeUps) implements BulkOperation {
 	}
 
 	private void notifyWorkers(List<UUID> claimed) {
-		claimed.forEach(this.wakeUps::erased);
-		this.wakeUps.linksChanged();
-		this.wakeUps.scheduled(Duration.ZERO);
+		claimed.forEach(this.wakeUps::jobDataErased);
+		this.wakeUps.dependenciesChanged();
+		this.wakeUps.wakePromoterAfter(Duration.ZERO);
 	}
 
 }

@@ -33,7 +33,7 @@ record BulkPurge(WakeUps wakeUps) implements BulkOperation {
 		if (claimed) {
 			this.wakeUps.revokeClaimsAhead();
 		}
-		this.wakeUps.scheduled(Duration.ZERO);
+		this.wakeUps.wakePromoterAfter(Duration.ZERO);
 	}
 
 }

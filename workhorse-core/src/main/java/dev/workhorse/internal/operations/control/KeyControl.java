@@ -34,7 +34,7 @@ public final class KeyControl {
 	 */
 	public boolean release(@Nullable UUID jobId, @Nullable EnqueueKey key, Audit audit) {
 		byte[] hash = (key != null) ? this.hasher.digest(KeySpace.ENQUEUE, key).bytes() : null;
-		return this.transaction.change("release a key", RELEASE_KEY,
+		return this.transaction.writeAndReportIfChanged("release a key", RELEASE_KEY,
 				AuditValues.of(audit).addValue("id", jobId).addValue("key_hash", hash, Types.BINARY));
 	}
 

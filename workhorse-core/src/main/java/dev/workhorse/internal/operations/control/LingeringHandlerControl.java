@@ -45,7 +45,7 @@ public final class LingeringHandlerControl {
 	public boolean release(UUID jobId, Audit audit) {
 		List<String> queues = this.transaction.write("release a lingering handler", RELEASE_LINGERING_HANDLERS,
 				AuditValues.of(audit).addValue("id", jobId), (row, index) -> row.getString("queue"));
-		this.transaction.afterCommit(() -> queues.forEach((queue) -> this.wakeUps.accepted(queue, 0)));
+		this.transaction.afterCommit(() -> queues.forEach((queue) -> this.wakeUps.announceDueJob(queue, 0)));
 		return !queues.isEmpty();
 	}
 

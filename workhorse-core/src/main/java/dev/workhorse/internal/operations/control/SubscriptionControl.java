@@ -21,7 +21,7 @@ public final class SubscriptionControl {
 	}
 
 	public boolean end(String event, String type, Audit audit) {
-		return this.transaction.change("end a subscription", END_SUBSCRIPTION,
+		return this.transaction.writeAndReportIfChanged("end a subscription", END_SUBSCRIPTION,
 				AuditValues.of(audit)
 					.addValue("event", Bounds.name("event", event))
 					.addValue("type", Bounds.name("type", type)));

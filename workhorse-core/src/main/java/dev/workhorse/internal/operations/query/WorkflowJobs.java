@@ -64,7 +64,7 @@ final class WorkflowJobs {
 	 */
 	<T> List<T> query(SqlStatement statement, MapSqlParameterSource values, RowMapper<T> row) {
 		return this.transaction.execute(
-				(session) -> session.with(Settings.LIKE_WORKER, () -> session.jdbc().query(statement, values, row)));
+				(session) -> session.with(Settings.WORKER_PLANNER_SETTINGS, () -> session.jdbc().query(statement, values, row)));
 	}
 
 	Map<UUID, List<JobHold>> blockedReasons(Collection<UUID> jobIds) {
@@ -80,7 +80,7 @@ final class WorkflowJobs {
 		UUID id = row.getObject("id", UUID.class);
 		return new DescribedJob(id, row.getString("queue"), row.getString("type"), JobState.of(row.getString("state")),
 				SqlValues.instant(row, "created_at"), blockedReasons.getOrDefault(id, List.of()),
-				row.getString("error_type"), SqlValues.excerpt(row, "error_message"));
+				row.getString("error_type"), SqlValues.textWithEllipsisIfCut(row, "error_message"));
 	}
 
 	private record DescribedJob(UUID id, String queue, String type, JobState state, Instant createdAt,

@@ -46,12 +46,12 @@ final class RecoveredJobs {
 		// The runs of recurring jobs are blocked first. Unblock them here only in a
 		// transaction that Workhorse began itself. Unblocking takes a lock that stops all
 		// schedules from firing, and a caller's transaction may be long.
-		if (RecoveredOccurrences.blockToPreventOverlap(jdbc, jobIds) && session.isOwn()) {
+		if (RecoveredOccurrences.blockToPreventOverlap(jdbc, jobIds) && session.usesOwnTransaction()) {
 			toWake.addAll(RecoveredOccurrences.unblockNextRunsInTransaction(jdbc));
 		}
 		this.transaction.afterCommit(() -> {
-			toWake.forEach((queue) -> this.wakeUps.accepted(queue, 0));
-			this.wakeUps.scheduled(Duration.ZERO);
+			toWake.forEach((queue) -> this.wakeUps.announceDueJob(queue, 0));
+			this.wakeUps.wakePromoterAfter(Duration.ZERO);
 		});
 	}
 

@@ -45,7 +45,7 @@ final class RecoveryLock {
 		SchemaJdbc jdbc = session.jdbc();
 		// Keep maintenance out, because it decides from a snapshot and could remove a job
 		// that has just become live again.
-		jdbc.holdOff("maintenance");
+		jdbc.takeSharedLock("maintenance");
 		return session.allOrNothing(() -> {
 			for (int round = 0; round < RetryRounds.MAX_ROUNDS_PER_CALL; round++) {
 				try {
@@ -54,7 +54,7 @@ final class RecoveryLock {
 					return recovery.apply(lock);
 				}
 				catch (BusyException ex) {
-					session.undo();
+					session.rollBackToSavepoint();
 					jdbc.query(WAIT_FOR_JOB, new MapSqlParameterSource("id", ex.jobId), JobIds::read);
 				}
 			}

@@ -17,7 +17,7 @@ public final class AttemptStage {
 
 	private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.CLAIMED);
 
-	private volatile boolean returned;
+	private volatile boolean handlerReturned;
 
 	/**
 	 * Move from claimed to running.
@@ -53,12 +53,12 @@ public final class AttemptStage {
 	/**
 	 * Undo {@link #beginCommit()}, because the commit has failed.
 	 */
-	public void reopen() {
+	public void undoBeginCommit() {
 		this.stage.compareAndSet(Stage.COMMITTING, Stage.RUNNING);
 	}
 
 	public void handlerReturned() {
-		this.returned = true;
+		this.handlerReturned = true;
 	}
 
 	public boolean hasBegun() {
@@ -67,7 +67,7 @@ public final class AttemptStage {
 	}
 
 	public boolean isHandlerRunning() {
-		return hasBegun() && !this.returned;
+		return hasBegun() && !this.handlerReturned;
 	}
 
 	/**
@@ -94,7 +94,7 @@ public final class AttemptStage {
 	 * Whether a timeout, an abort or a stop of the node has ended the attempt, rather
 	 * than its handler.
 	 */
-	public boolean wasCutShort() {
+	public boolean wasTimedOutOrAbandoned() {
 		return hasTimedOut() || this.stage.get() == Stage.ABANDONED;
 	}
 

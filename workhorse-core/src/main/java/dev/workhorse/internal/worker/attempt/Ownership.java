@@ -41,14 +41,14 @@ public final class Ownership {
 	 * state has become {@code LOST}: if the heartbeat runs out of memory while it gives
 	 * up the attempt, it has to try again.
 	 */
-	private volatile @Nullable Throwable dropCause;
+	private volatile @Nullable Throwable unstoredResultCause;
 
-	private volatile @Nullable Runnable onSettled;
+	private volatile @Nullable Runnable onRecordedOrLost;
 
 	/**
 	 * Note that the result is committed.
 	 */
-	public void recorded() {
+	public void markResultRecorded() {
 		advanceTo(State.RECORDED);
 	}
 
@@ -79,16 +79,16 @@ public final class Ownership {
 	 * the heartbeat gives up the lease instead of renewing it forever. This allocates no
 	 * memory, so it also works after an {@code OutOfMemoryError}.
 	 */
-	void drop(Throwable cause) {
-		this.dropCause = cause;
+	void markResultUnstored(Throwable cause) {
+		this.unstoredResultCause = cause;
 	}
 
 	/**
 	 * The error that may have kept the attempt's result from being stored, {@code null}
 	 * if there was none.
 	 */
-	public @Nullable Throwable dropCause() {
-		return this.dropCause;
+	public @Nullable Throwable unstoredResultCause() {
+		return this.unstoredResultCause;
 	}
 
 	public boolean isLost() {
@@ -106,24 +106,24 @@ public final class Ownership {
 	/**
 	 * Whether the node is done with the attempt: its result is stored, or its lease lost.
 	 */
-	public boolean isSettled() {
+	public boolean isRecordedOrLost() {
 		return state() != State.OWNED;
 	}
 
 	/**
-	 * Set the action that {@link #announceSettled()} runs once the attempt's result is
+	 * Set the action that {@link #announceRecordedOrLost()} runs once the attempt's result is
 	 * stored or its lease is lost. The action may run more than once.
 	 */
-	public void onSettled(Runnable action) {
-		this.onSettled = action;
+	public void onRecordedOrLost(Runnable action) {
+		this.onRecordedOrLost = action;
 	}
 
 	/**
-	 * Run the action that was set with {@link #onSettled}, if any, to signal that the
+	 * Run the action that was set with {@link #onRecordedOrLost}, if any, to signal that the
 	 * attempt's result is stored or its lease is lost.
 	 */
-	public void announceSettled() {
-		Runnable action = this.onSettled;
+	public void announceRecordedOrLost() {
+		Runnable action = this.onRecordedOrLost;
 		if (action != null) {
 			action.run();
 		}

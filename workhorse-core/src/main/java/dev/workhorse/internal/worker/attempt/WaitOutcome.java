@@ -40,7 +40,7 @@ public final class WaitOutcome {
 			if (!rethrown && thrown instanceof Exception failure && isFailedCommit(failure)) {
 				throw failure;
 			}
-			throw rolledBack(suspension, (rethrown) ? null : thrown);
+			throw rolledBackWaitError(suspension, (rethrown) ? null : thrown);
 		}
 		if (!rethrown) {
 			throw new SwallowedSuspensionException(step, thrown);
@@ -65,7 +65,7 @@ public final class WaitOutcome {
 	 * to wait. The failure is permanent, because every further attempt would repeat the
 	 * steps before the wait and lose them again.
 	 */
-	public static PermanentFailureException rolledBack(Suspension suspension, @Nullable Throwable cause) {
+	public static PermanentFailureException rolledBackWaitError(Suspension suspension, @Nullable Throwable cause) {
 		return new PermanentFailureException(("The transaction around the wait '%s' was rolled back, with the steps "
 				+ "before it; a retry repeats their work. Do not wait inside a TransactionTemplate or after a "
 				+ "failed SQL statement; use @Transactional, and let SuspendExecution pass unchanged")

@@ -8,9 +8,9 @@ import dev.workhorse.internal.json.HeapShare;
  */
 public final class BatchBudget {
 
-	private final int bytes;
+	private final int maxPayloadBytes;
 
-	private final int resultBytes;
+	private final int maxResultBytes;
 
 	private volatile int maxJobsByPayloadSize = Integer.MAX_VALUE;
 
@@ -21,24 +21,24 @@ public final class BatchBudget {
 	 * @param slots how many batches may run at once
 	 */
 	public BatchBudget(int slots) {
-		this.resultBytes = HeapShare.MAX_API_CALL_BYTES / slots;
-		this.bytes = Math.min(HeapShare.MAX_STATEMENT_BYTES, this.resultBytes);
+		this.maxResultBytes = HeapShare.MAX_API_CALL_BYTES / slots;
+		this.maxPayloadBytes = Math.min(HeapShare.MAX_STATEMENT_BYTES, this.maxResultBytes);
 	}
 
-	public int bytes() {
-		return this.bytes;
+	public int maxPayloadBytes() {
+		return this.maxPayloadBytes;
 	}
 
 	/**
 	 * How many jobs a batch may have, so that their payloads and results are expected to
 	 * fit into its memory budget.
 	 */
-	public int jobs() {
+	public int maxJobsPerBatch() {
 		return Math.min(this.maxJobsByPayloadSize, this.maxJobsByResultSize);
 	}
 
-	int resultBytes() {
-		return this.resultBytes;
+	int maxResultBytes() {
+		return this.maxResultBytes;
 	}
 
 	/**
@@ -53,13 +53,13 @@ public final class BatchBudget {
 	/**
 	 * Let batches grow again once their results have become smaller.
 	 */
-	void resultsFitted(int jobs, long bytes) {
-		long fitting = (long) this.resultBytes * jobs / Math.max(1, bytes);
+	void adaptToResultSize(int jobs, long bytes) {
+		long fitting = (long) this.maxResultBytes * jobs / Math.max(1, bytes);
 		this.maxJobsByResultSize = (int) Math.min(Integer.MAX_VALUE, Math.max(this.maxJobsByResultSize, fitting));
 	}
 
-	void used(int jobs, long bytes) {
-		this.maxJobsByPayloadSize = (int) Math.max(1, (long) this.bytes * jobs / Math.max(1, bytes));
+	void adaptToPayloadSize(int jobs, long bytes) {
+		this.maxJobsByPayloadSize = (int) Math.max(1, (long) this.maxPayloadBytes * jobs / Math.max(1, bytes));
 	}
 
 }

@@ -46,7 +46,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 	/**
 	 * Read the payload. If that throws, fail this item.
 	 */
-	void read(Function<Attempt, @Nullable Object> payloads) {
+	void readPayload(Function<Attempt, @Nullable Object> payloads) {
 		try {
 			this.payload = payloads.apply(this.attempt);
 		}
@@ -96,9 +96,9 @@ final class BatchItem implements JobItem<@Nullable Object> {
 		}
 		boolean transactional = this.attempt.definition().transactional();
 		boolean inTransaction = TransactionSynchronizationManager.isActualTransactionActive();
-		if (json != null && !this.results.keep(json)) {
+		if (json != null && !this.results.tryReserveMemory(json)) {
 			if (transactional || inTransaction) {
-				throw this.results.refuse(json);
+				throw this.results.resultTooLargeError(json);
 			}
 			this.hasResult = true;
 			return json;
@@ -132,7 +132,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 		rememberLogContext();
 		// If the error asks to pause the queue, note that now, because a timeout or a
 		// shutdown would discard the results of the batch.
-		RetryDecision.notePause(error, this.attempt);
+		RetryDecision.noteQueuePauseRequest(error, this.attempt);
 	}
 
 	/**
@@ -182,7 +182,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 	/**
 	 * Fail the item, even if the handler has given it a result.
 	 */
-	synchronized void overrule(Throwable error) {
+	synchronized void overrideWithFailure(Throwable error) {
 		this.error = error;
 	}
 
@@ -191,7 +191,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 			this.error = new UnexpectedRollbackException("The item succeeded in a transaction that was then rolled "
 					+ "back; call fail, or call succeed after the commit");
 		}
-		return (this.error != null) ? RetryDecision.after(this.error, this.attempt, duration)
+		return (this.error != null) ? RetryDecision.resultOfFailure(this.error, this.attempt, duration)
 				: AttemptResult.succeeded(this.attempt, this.result, duration);
 	}
 

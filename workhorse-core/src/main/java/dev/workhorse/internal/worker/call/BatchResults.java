@@ -15,7 +15,7 @@ import dev.workhorse.internal.worker.recording.ResultRecorder;
  */
 final class BatchResults {
 
-	private static final Duration RECHECK_INTERVAL = Duration.ofMillis(5);
+	private static final Duration FULL_RECORDER_POLL_INTERVAL = Duration.ofMillis(5);
 
 	private final BatchBudget budget;
 
@@ -37,8 +37,8 @@ final class BatchResults {
 	 * is always accepted, whatever its size.
 	 * @return whether it fits
 	 */
-	synchronized boolean keep(String result) {
-		if (this.keptResults > 0 && this.keptBytes + result.length() > this.budget.resultBytes()) {
+	synchronized boolean tryReserveMemory(String result) {
+		if (this.keptResults > 0 && this.keptBytes + result.length() > this.budget.maxResultBytes()) {
 			return false;
 		}
 		this.keptBytes += result.length();
@@ -56,7 +56,7 @@ final class BatchResults {
 			this.recorder.record(AttemptResult.succeeded(attempt, result, duration()));
 		}
 		while (this.recorder.isFull() && !Thread.currentThread().isInterrupted()) {
-			LockSupport.parkNanos(RECHECK_INTERVAL.toNanos());
+			LockSupport.parkNanos(FULL_RECORDER_POLL_INTERVAL.toNanos());
 		}
 	}
 
@@ -64,20 +64,20 @@ final class BatchResults {
 	 * Create the error for a result that does not fit into memory, and cannot be recorded
 	 * before its transaction commits. Later batches are made small enough.
 	 */
-	synchronized InvalidRequestException refuse(String result) {
+	synchronized InvalidRequestException resultTooLargeError(String result) {
 		this.budget.resultsOverflowed(this.keptResults);
 		return new InvalidRequestException("result",
 				"within the %,d bytes that one transaction of a batch can return on this heap (lower 'batch', or return less)"
-					.formatted(this.budget.resultBytes()),
+					.formatted(this.budget.maxResultBytes()),
 				"%,d bytes after %,d".formatted(result.length(), this.keptBytes));
 	}
 
 	/**
 	 * Tell the budget how large the results of this call were.
 	 */
-	synchronized void end() {
+	synchronized void reportSizesToBudget() {
 		if (this.keptResults > 0) {
-			this.budget.resultsFitted(this.keptResults, this.keptBytes);
+			this.budget.adaptToResultSize(this.keptResults, this.keptBytes);
 		}
 	}
 

@@ -65,7 +65,7 @@ public final class BatchRunner {
 		List<BatchItem> items = new ArrayList<>();
 		long bytes = 0;
 		for (Attempt attempt : attempts) {
-			if (bytes >= budget.bytes()) {
+			if (bytes >= budget.maxPayloadBytes()) {
 				attempt.release();
 			}
 			else if (this.calls.begin(attempt)) {
@@ -77,7 +77,7 @@ public final class BatchRunner {
 			}
 		}
 		if (!items.isEmpty()) {
-			budget.used(items.size(), bytes);
+			budget.adaptToPayloadSize(items.size(), bytes);
 		}
 		return items;
 	}
@@ -90,7 +90,7 @@ public final class BatchRunner {
 				return new BatchItem(attempt, results);
 			}
 			catch (Throwable ex) {
-				failure = RetryDecision.after(ex, attempt, Duration.ZERO);
+				failure = RetryDecision.resultOfFailure(ex, attempt, Duration.ZERO);
 			}
 		}
 		attempt.stage().handlerReturned();

@@ -27,7 +27,7 @@ public final class Batch {
 		this.handler = first.definition();
 		this.budget = budget;
 		this.attempts.put(first.jobId(), first);
-		this.limit = Math.min(budget.jobs(), maxSize(first));
+		this.limit = Math.min(budget.maxJobsPerBatch(), maxSize(first));
 	}
 
 	private static int maxSize(Attempt attempt) {

@@ -63,7 +63,7 @@ record LimitedClaim(Claim claim, int capacity, RoundRobinCursor stop, boolean st
 	 * Whether the claim includes a job with a limited concurrency key.
 	 */
 	boolean hasJobOfAKey() {
-		return jobs().stream().anyMatch((job) -> job.limitedKey() != null);
+		return jobs().stream().anyMatch((job) -> job.limitedConcurrencyKey() != null);
 	}
 
 	/**

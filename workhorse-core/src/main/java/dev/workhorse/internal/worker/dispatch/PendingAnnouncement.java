@@ -20,7 +20,7 @@ final class PendingAnnouncement {
 	private boolean addedSinceLastClaim;
 
 	synchronized void add(ScanHint scanHint, Consumer<ScanHint> notifier) {
-		this.pending = new Pending((this.pending != null) ? this.pending.scanHintNow().and(scanHint) : scanHint,
+		this.pending = new Pending((this.pending != null) ? this.pending.scanHintNow().mergeWith(scanHint) : scanHint,
 				notifier, NodeClock.nanos());
 		this.addedSinceLastClaim = true;
 	}
@@ -53,7 +53,7 @@ final class PendingAnnouncement {
 	private record Pending(ScanHint scanHint, Consumer<ScanHint> notifier, long since) {
 
 		ScanHint scanHintNow() {
-			return this.scanHint.after(Duration.ofNanos(NodeClock.nanos() - this.since));
+			return this.scanHint.agedBy(Duration.ofNanos(NodeClock.nanos() - this.since));
 		}
 
 	}

@@ -78,7 +78,7 @@ public final class CrashQuarantine {
 			this.waiting.add(attempt);
 			return false;
 		}
-		attempt.ownership().onSettled(() -> nextAttemptsToRelease().forEach(Attempt::release));
+		attempt.ownership().onRecordedOrLost(() -> nextAttemptsToRelease().forEach(Attempt::release));
 		this.running.add(attempt);
 		return true;
 	}
@@ -103,7 +103,7 @@ public final class CrashQuarantine {
 
 	private void forgetEnded() {
 		this.running
-			.removeIf((attempt) -> attempt.ownership().isSettled() || attempt.sinceClaim().compareTo(MAX_DURATION) > 0);
+			.removeIf((attempt) -> attempt.ownership().isRecordedOrLost() || attempt.sinceClaim().compareTo(MAX_DURATION) > 0);
 		this.waiting.removeIf((attempt) -> attempt.stage().hasEnded());
 	}
 

@@ -155,7 +155,7 @@ public final class ManualLeases extends Loop {
 	private void renew(Duration minAge) {
 		List<Attempt> running = this.owned.all()
 			.stream()
-			.filter((attempt) -> attempt.thread().isEntered() && attempt.sinceClaim().compareTo(minAge) >= 0)
+			.filter((attempt) -> attempt.thread().isRunningHandler() && attempt.sinceClaim().compareTo(minAge) >= 0)
 			.toList();
 		if (!running.isEmpty()) {
 			synchronized (this.renewalLock) {

@@ -51,9 +51,9 @@ public final class EventDispatcher extends Loop {
 				MAX_SUBSCRIBERS);
 		return this.jdbc.queryOne(DISPATCH_EVENTS, values, (row, index) -> {
 			SqlValues.texts(row, "queues")
-				.forEach((queue) -> this.wakeUps.readyForAllNodes(queue, ScanHint.ofNewJobs(Duration.ZERO)));
+				.forEach((queue) -> this.wakeUps.jobsReadyForAllNodes(queue, ScanHint.ofNewJobs(Duration.ZERO)));
 			if (row.getBoolean("awaited")) {
-				this.wakeUps.scheduled(Duration.ZERO);
+				this.wakeUps.wakePromoterAfter(Duration.ZERO);
 			}
 			return (row.getBoolean("unfinished") || row.getInt("events") == MAX_EVENTS) ? Duration.ZERO : UNTIL_WOKEN;
 		});

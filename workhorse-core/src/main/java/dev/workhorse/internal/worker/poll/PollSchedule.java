@@ -73,7 +73,7 @@ final class PollSchedule {
 	 */
 	Duration untilPoll(@Nullable Duration nextOccurrence) {
 		Duration regular = Duration.ofNanos(Math.max(0, this.nextPoll - NodeClock.nanos()));
-		if (this.idleness == null || !this.idleness.mayRest()) {
+		if (this.idleness == null || !this.idleness.maySlowDownPolling()) {
 			return regular;
 		}
 		return (nextOccurrence != null && nextOccurrence.compareTo(this.idleInterval) < 0)

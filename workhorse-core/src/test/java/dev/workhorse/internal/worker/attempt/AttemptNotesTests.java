@@ -30,7 +30,7 @@ class AttemptNotesTests {
 
 	@Test
 	void textLosesNulAndHalvesOfSurrogatePairs() {
-		assertThat(AttemptError.storable("\0a😀😀", 5)).isEqualTo("\uFFFDa😀\uFFFD…");
+		assertThat(AttemptError.sanitizeAndTruncate("\0a😀😀", 5)).isEqualTo("\uFFFDa😀\uFFFD…");
 	}
 
 	@Test

@@ -18,17 +18,17 @@ class OwnershipTests {
 			"lost lost, true, false", "lost superseded, true, true", "superseded lost, true, true",
 			"recorded superseded, true, true", "superseded recorded, true, true" })
 	void strongestReportStandsAndOnlyTheFirstLossIsNew(String reports, boolean lost, boolean superseded) {
-		assertThat(this.ownership.isSettled()).isFalse();
+		assertThat(this.ownership.isRecordedOrLost()).isFalse();
 		int newLosses = 0;
 		for (String report : reports.split(" ", -1)) {
 			if (report.equals("recorded")) {
-				this.ownership.recorded();
+				this.ownership.markResultRecorded();
 			}
 			else if (this.ownership.lose(report.equals("superseded"))) {
 				newLosses++;
 			}
 		}
-		assertThat(this.ownership).extracting(Ownership::isSettled, Ownership::isLost, Ownership::isSuperseded)
+		assertThat(this.ownership).extracting(Ownership::isRecordedOrLost, Ownership::isLost, Ownership::isSuperseded)
 			.containsExactly(true, lost, superseded);
 		assertThat(newLosses).isEqualTo((lost) ? 1 : 0);
 	}
@@ -36,10 +36,10 @@ class OwnershipTests {
 	@Test
 	void droppedResultSettlesNothingAndIsRememberedAfterTheLoss() {
 		Error cause = new OutOfMemoryError("Staged");
-		this.ownership.drop(cause);
-		assertThat(this.ownership.isSettled()).isFalse();
+		this.ownership.markResultUnstored(cause);
+		assertThat(this.ownership.isRecordedOrLost()).isFalse();
 		this.ownership.lose(false);
-		assertThat(this.ownership.dropCause()).isSameAs(cause);
+		assertThat(this.ownership.unstoredResultCause()).isSameAs(cause);
 	}
 
 }

@@ -104,7 +104,7 @@ class RetryDecisionIntegrationTests extends AbstractPartsTests {
 	}
 
 	private static AttemptResult after(Throwable error, Attempt attempt) {
-		return RetryDecision.after(error, attempt, Duration.ZERO);
+		return RetryDecision.resultOfFailure(error, attempt, Duration.ZERO);
 	}
 
 }

@@ -32,7 +32,7 @@ class ThreadStateTests {
 	void transactionThatAHandlerLeavesOpenFailsItAndIsClearedAway() {
 		List<Integer> completions = new ArrayList<>();
 		TransactionSynchronizationManager.bindResource("before", 1);
-		assertThatIllegalStateException().isThrownBy(() -> ThreadState.call(() -> {
+		assertThatIllegalStateException().isThrownBy(() -> ThreadState.callWithoutLeakingTransaction(() -> {
 			TransactionSynchronizationManager.initSynchronization();
 			TransactionSynchronizationManager.setActualTransactionActive(true);
 			TransactionSynchronizationManager.bindResource("own", 2);

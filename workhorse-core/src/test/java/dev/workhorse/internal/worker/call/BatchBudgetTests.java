@@ -13,42 +13,42 @@ class BatchBudgetTests {
 	/** A budget for at least 100 bytes. */
 	private final BatchBudget budget = new BatchBudget(HeapShare.MAX_API_CALL_BYTES / 100);
 
-	private final int bytes = this.budget.bytes();
+	private final int bytes = this.budget.maxPayloadBytes();
 
 	@Test
 	void nextBatchHasAsManyJobsAsFittedButAtLeastOne() {
-		this.budget.used(10, 2L * this.bytes);
-		assertThat(this.budget.jobs()).isEqualTo(5);
-		this.budget.used(1, 2L * this.bytes);
-		assertThat(this.budget.jobs()).isOne();
-		this.budget.used(1, 0);
-		assertThat(this.budget.jobs()).isEqualTo(this.bytes);
+		this.budget.adaptToPayloadSize(10, 2L * this.bytes);
+		assertThat(this.budget.maxJobsPerBatch()).isEqualTo(5);
+		this.budget.adaptToPayloadSize(1, 2L * this.bytes);
+		assertThat(this.budget.maxJobsPerBatch()).isOne();
+		this.budget.adaptToPayloadSize(1, 0);
+		assertThat(this.budget.maxJobsPerBatch()).isEqualTo(this.bytes);
 	}
 
 	@Test
 	void payloadsMustAlsoFitIntoOneStatement() {
-		assertThat(new BatchBudget(1).bytes()).isEqualTo(HeapShare.MAX_STATEMENT_BYTES);
+		assertThat(new BatchBudget(1).maxPayloadBytes()).isEqualTo(HeapShare.MAX_STATEMENT_BYTES);
 	}
 
 	@Test
 	void batchesShrinkWithAnOverflowAndGrowWithSmallerResults() {
 		this.budget.resultsOverflowed(4);
 		this.budget.resultsOverflowed(9);
-		this.budget.resultsFitted(2, this.bytes);
-		assertThat(this.budget.jobs()).isEqualTo(4);
+		this.budget.adaptToResultSize(2, this.bytes);
+		assertThat(this.budget.maxJobsPerBatch()).isEqualTo(4);
 		BatchResults results = new BatchResults(this.budget, null);
-		results.keep("1");
-		results.end();
-		assertThat(this.budget.jobs()).isEqualTo(this.bytes);
+		results.tryReserveMemory("1");
+		results.reportSizesToBudget();
+		assertThat(this.budget.maxJobsPerBatch()).isEqualTo(this.bytes);
 	}
 
 	@Test
 	void firstResultAlwaysFitsAndARefusalKeepsLaterBatchesSmall() {
 		BatchResults results = new BatchResults(this.budget, null);
-		assertThat(results.keep("1".repeat(this.bytes + 1))).isTrue();
-		assertThat(results.keep("1")).isFalse();
-		assertThat(results.refuse("1")).hasMessageContaining("lower 'batch'");
-		assertThat(this.budget.jobs()).isOne();
+		assertThat(results.tryReserveMemory("1".repeat(this.bytes + 1))).isTrue();
+		assertThat(results.tryReserveMemory("1")).isFalse();
+		assertThat(results.resultTooLargeError("1")).hasMessageContaining("lower 'batch'");
+		assertThat(this.budget.maxJobsPerBatch()).isOne();
 	}
 
 }

@@ -267,7 +267,7 @@ class BatchHandlerIntegrationTests {
 	@Test
 	void largePayloadsMakeSmallerBatches() {
 		int slots = 10_000;
-		String third = "x".repeat(new BatchBudget(slots).bytes() / 3);
+		String third = "x".repeat(new BatchBudget(slots).maxPayloadBytes() / 3);
 		List<UUID> jobs = Stream.generate(() -> this.queue.enqueue(this.type, third)).limit(5).toList();
 		List<Integer> sizes = new ArrayList<>();
 		Workhorse node = this.nodes.start((builder) -> builder.manual()

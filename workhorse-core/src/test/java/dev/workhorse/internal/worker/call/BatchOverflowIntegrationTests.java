@@ -40,7 +40,7 @@ class BatchOverflowIntegrationTests extends AbstractPartsTests {
 		this.recorder.runOnce();
 		assertThat(outcome(batch.get(0).jobId(), "state")).containsExactly("succeeded");
 		assertThat(run(batch.get(1).jobId(), "state, attempt")).containsExactly("ready", 0);
-		assertThat(budget.jobs()).isOne();
+		assertThat(budget.maxJobsPerBatch()).isOne();
 	}
 
 	@Test
@@ -112,7 +112,7 @@ class BatchOverflowIntegrationTests extends AbstractPartsTests {
 		BatchBudget budget = new BatchBudget(1);
 		budget.resultsOverflowed(1);
 		this.runner.batches().run(List.of(attempt()), budget);
-		assertThat(budget.jobs()).isGreaterThan(1);
+		assertThat(budget.maxJobsPerBatch()).isGreaterThan(1);
 	}
 
 	private List<Attempt> runTwo() {

@@ -52,7 +52,7 @@ class TimeoutsIntegrationTests extends AbstractPartsTests {
 		});
 		this.recorder.runOnce();
 		assertThat(this.seen).containsExactly(true, "timed-out");
-		assertThat(attempt.isOver()).isTrue();
+		assertThat(attempt.isLostOrCutShort()).isTrue();
 		assertThat(run(attempt.jobId(), "state, attempt")).containsExactly("scheduled", 1);
 		assertThat(this.database.count("lingering_handler")).isZero();
 		assertThat(this.told).containsOnlyOnce("timeout", "late return").doesNotContain("lease lost");
@@ -116,7 +116,7 @@ class TimeoutsIntegrationTests extends AbstractPartsTests {
 	void timeoutLogsWithTheContextOfItsHandler(boolean batch) {
 		Attempt attempt = call(batch, () -> {
 		});
-		ThreadState.logAs(attempt, () -> this.seen.add(MDC.get("workhorse.type")));
+		ThreadState.runWithAttemptMdc(attempt, () -> this.seen.add(MDC.get("workhorse.type")));
 		assertThat(this.seen).containsExactly("work");
 		assertThat(MDC.get("workhorse.type")).isNull();
 	}

@@ -58,7 +58,7 @@ class FormingBatchesIntegrationTests extends AbstractPartsTests {
 		Attempt first = attempt();
 		BatchBudget budget = batches.newBatch(first).budget();
 		UUID large = job();
-		setJob(large, "payload = to_jsonb(repeat('a', ?))", budget.bytes());
+		setJob(large, "payload = to_jsonb(repeat('a', ?))", budget.maxPayloadBytes());
 		this.runner.batches().run(List.of(attempt(large)), budget);
 		assertThat(batches.newBatch(first).freeCapacity()).isZero();
 	}

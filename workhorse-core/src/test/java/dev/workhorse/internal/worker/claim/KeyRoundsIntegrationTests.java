@@ -69,7 +69,7 @@ class KeyRoundsIntegrationTests extends AbstractPartsTests {
 		Stream.of("a", "a", "b").forEach((key) -> job("concurrency_key = ?", key));
 		this.limited = limitedBy(QueueSettings.DEFAULTS.withKeyLimits(new Limits(2, null)));
 		assertThat(claim(1).untilNext()).isZero();
-		assertThat(claim(1).jobs()).extracting(ClaimedJob::limitedKey).containsExactly("b");
+		assertThat(claim(1).jobs()).extracting(ClaimedJob::limitedConcurrencyKey).containsExactly("b");
 	}
 
 	@Test

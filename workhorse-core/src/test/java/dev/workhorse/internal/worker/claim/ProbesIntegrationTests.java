@@ -143,7 +143,7 @@ class ProbesIntegrationTests extends AbstractPartsTests {
 		job("concurrency_key = 'b'");
 		ClaimedJob probe = claim().orElseThrow();
 		assertThat(probe.lease().jobId()).isEqualTo(second);
-		assertThat(probe.limitedKey()).isEqualTo("a");
+		assertThat(probe.limitedConcurrencyKey()).isEqualTo("a");
 	}
 
 	@Test

@@ -85,7 +85,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 		assertThat(claimed(5)).isEmpty();
 		this.shortcuts.expect(ScanHint.ofNewJobs(Duration.ofSeconds(5)));
 		assertThat(claimed(5)).containsExactly(late);
-		this.shortcuts.expect(ScanHint.ANYWHERE);
+		this.shortcuts.expect(ScanHint.WHOLE_QUEUE);
 		assertThat(claim(5).untilNext()).isBetween(EARLY_FULL_SCAN.minusMillis(1), EARLY_FULL_SCAN);
 		pass(EARLY_FULL_SCAN);
 		assertThat(claimed(5)).containsExactly(old);
@@ -106,7 +106,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 		limit(QueueSettings.DEFAULTS.withKeyLimits(new Limits(9, null)));
 		List<String> keys = new ArrayList<>();
 		for (int i = 0; i < 6; i++) {
-			claim(1).jobs().forEach((job) -> keys.add(job.limitedKey()));
+			claim(1).jobs().forEach((job) -> keys.add(job.limitedConcurrencyKey()));
 		}
 		assertThat(keys).containsExactly("a", "b", "c", "a", "b", "a");
 	}
@@ -146,7 +146,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 		UUID ended = finished("succeeded");
 		setJob(ended, "concurrency_key = 'a'");
 		UUID next = job("concurrency_key = 'a', " + OLD);
-		this.shortcuts.expect(ScanHint.behind(ended).and(ScanHint.behind(newId())));
+		this.shortcuts.expect(ScanHint.afterJobEnded(ended).mergeWith(ScanHint.afterJobEnded(newId())));
 		pause("source = 'operator'");
 		claim(5);
 		execute("delete from workhorse.queue_control");
@@ -156,7 +156,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 	@Test
 	void predecessorsThatPileUpAreReplacedByAFullScan() {
 		underAnOldSnapshot(ONE_PER_KEY);
-		IntStream.range(0, 201).forEach((i) -> this.shortcuts.expect(ScanHint.behind(newId())));
+		IntStream.range(0, 201).forEach((i) -> this.shortcuts.expect(ScanHint.afterJobEnded(newId())));
 		assertThat(claim(5).untilNext()).isLessThanOrEqualTo(EARLY_FULL_SCAN);
 	}
 
@@ -320,7 +320,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 		pass(Duration.ofSeconds(1));
 		claim(5);
 		UUID behind = job("concurrency_key = '0', " + OLD);
-		this.shortcuts.expect(ScanHint.ANYWHERE);
+		this.shortcuts.expect(ScanHint.WHOLE_QUEUE);
 		List<UUID> found = new ArrayList<>();
 		assertThat(settle(found)).isLessThan(Duration.ofMillis(600));
 		assertThat(found).containsExactly(behind);

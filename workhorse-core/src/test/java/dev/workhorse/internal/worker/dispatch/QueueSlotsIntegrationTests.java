@@ -47,7 +47,7 @@ class QueueSlotsIntegrationTests extends AbstractDispatcherTests {
 		QueueDispatcher first = dispatcher(4, slots);
 		QueueDispatcher second = dispatcher(4, slots);
 		assertThat(slots.tryAcquirePermit(first)).isTrue();
-		second.dispatchLocally("q", List.of("work"), ScanHint.ANYWHERE, (scanHint) -> this.told.add("passed on"));
+		second.dispatchLocally("q", List.of("work"), ScanHint.WHOLE_QUEUE, (scanHint) -> this.told.add("passed on"));
 		step(second);
 		assertThat(isDue(second)).isFalse();
 		assertThat(this.told).containsExactly("passed on");

@@ -71,7 +71,7 @@ class HeartbeatIntegrationTests extends AbstractPartsTests {
 		attempt.stage().end();
 		this.heartbeat.runOnce();
 		assertThat(this.owned.all()).containsExactly(attempt);
-		Attempt.drop(List.of(attempt), new OutOfMemoryError("Staged"));
+		Attempt.markResultsUnstored(List.of(attempt), new OutOfMemoryError("Staged"));
 		this.heartbeat.runOnce();
 		assertThat(this.owned.all()).isEmpty();
 	}

@@ -53,7 +53,7 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 		heartbeat.assumeSteady();
 		this.promoter = new JobPromoter(this.jdbc, Duration.ofHours(1), this.handlers.keySet(), this.dispatchers,
 				new LeaseRecoverer(leases, heartbeat, this.listeners),
-				new LinkChecker(this.jdbc, this.wakeUps::ready, this.listeners), this.snapshot);
+				new LinkChecker(this.jdbc, this.wakeUps::jobsReady, this.listeners), this.snapshot);
 	}
 
 	@Test

@@ -178,7 +178,7 @@ class OwnedAttemptsIntegrationTests extends AbstractPartsTests {
 		assertThat(this.owned.all()).isEmpty();
 		assertThat(this.owned.known()).contains(superseded.lease());
 		assertThat(List.of(superseded, erased))
-			.extracting((each) -> each.context().isSuperseded(), Attempt::isCancelled, Attempt::isOver)
+			.extracting((each) -> each.context().isSuperseded(), Attempt::isCancelled, Attempt::isLostOrCutShort)
 			.containsExactly(tuple(true, false, true), tuple(false, true, true));
 	}
 

@@ -69,7 +69,7 @@ final class BoundedValidation {
 		AtomicInteger messages = new AtomicInteger();
 		return (proxy, method, arguments) -> {
 			if (method.getName().equals("interpolate") && messages.incrementAndGet() > MAX_VIOLATION_MESSAGES) {
-				return PayloadErrors.UNDESCRIBED + messages;
+				return PayloadErrors.COUNT_ONLY_MESSAGE_PREFIX + messages;
 			}
 			try {
 				return method.invoke(interpolator, arguments);
