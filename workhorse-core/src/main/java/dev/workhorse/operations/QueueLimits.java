@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QueueLimits {
 
-	private static final int MAX_JOBS = 10_000;
+	private static final int MAX_CONCURRENCY = 10_000;
 
-	private static final int MAX_STARTS = 1_000_000;
+	private static final int MAX_STARTS_PER_PERIOD = 1_000_000;
 
 	private @Nullable Integer concurrency;
 
@@ -44,7 +44,7 @@ public final class QueueLimits {
 	 */
 	public QueueLimits withConcurrency(int jobs) {
 		QueueLimits copy = orElse(this);
-		copy.concurrency = requireInRange("concurrency", jobs, MAX_JOBS);
+		copy.concurrency = requireInRange("concurrency", jobs, MAX_CONCURRENCY);
 		return copy;
 	}
 
@@ -55,7 +55,7 @@ public final class QueueLimits {
 	 */
 	public QueueLimits withTotalConcurrency(int jobs) {
 		QueueLimits copy = orElse(this);
-		copy.totalConcurrency = requireInRange("totalConcurrency", jobs, MAX_JOBS);
+		copy.totalConcurrency = requireInRange("totalConcurrency", jobs, MAX_CONCURRENCY);
 		return copy;
 	}
 
@@ -66,7 +66,7 @@ public final class QueueLimits {
 	 */
 	public QueueLimits withConcurrencyPerKey(int jobs) {
 		QueueLimits copy = orElse(this);
-		copy.concurrencyPerKey = requireInRange("concurrencyPerKey", jobs, MAX_JOBS);
+		copy.concurrencyPerKey = requireInRange("concurrencyPerKey", jobs, MAX_CONCURRENCY);
 		return copy;
 	}
 
@@ -78,7 +78,7 @@ public final class QueueLimits {
 	 */
 	public QueueLimits withRate(int starts, Duration period) {
 		QueueLimits copy = orElse(this);
-		copy.rate = new Rate(requireInRange("rateLimit", starts, MAX_STARTS), Bounds.window("ratePeriod", period));
+		copy.rate = new Rate(requireInRange("rateLimit", starts, MAX_STARTS_PER_PERIOD), Bounds.window("ratePeriod", period));
 		return copy;
 	}
 
@@ -90,7 +90,7 @@ public final class QueueLimits {
 	 */
 	public QueueLimits withRatePerKey(int starts, Duration period) {
 		QueueLimits copy = orElse(this);
-		copy.ratePerKey = new Rate(requireInRange("rateLimitPerKey", starts, MAX_STARTS),
+		copy.ratePerKey = new Rate(requireInRange("rateLimitPerKey", starts, MAX_STARTS_PER_PERIOD),
 				Bounds.window("ratePeriodPerKey", period));
 		return copy;
 	}

@@ -44,7 +44,7 @@ public final class Loops {
 		this.parts = parts;
 		Heartbeat heartbeat = loop(Heartbeat.class);
 		if (!heartbeat.isRunning()) {
-			heartbeat.assumeSteady();
+			heartbeat.assumeBeatenForWholeLease();
 		}
 	}
 

@@ -52,7 +52,7 @@ class CursorsByStateIntegrationTests {
 
 	private List<UUID> claimUnderAnOldSnapshot() {
 		OldSnapshot snapshot = this.scene.loops.parts().snapshot();
-		snapshot.updateDeadAttempts(Integer.MAX_VALUE);
+		snapshot.updateDeadIndexEntries(Integer.MAX_VALUE);
 		snapshot.updateDatabaseTime(database.clock().now());
 		return this.scene.loops.claim("default", 10);
 	}

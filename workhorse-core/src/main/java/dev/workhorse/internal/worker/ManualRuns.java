@@ -53,7 +53,7 @@ public final class ManualRuns {
 	 * @return its attempt, or nothing if there is none to run
 	 */
 	public Optional<Attempt> run(@Nullable UUID jobId) {
-		return this.loops.leases().during(() -> pollAndRun(jobId));
+		return this.loops.leases().runWithLeaseRenewal(() -> pollAndRun(jobId));
 	}
 
 	private Optional<Attempt> pollAndRun(@Nullable UUID jobId) {
@@ -66,9 +66,9 @@ public final class ManualRuns {
 		runUntilIdle(this.loops.promoter());
 		this.loops.recurring().createManuallyRequestedJobs();
 		return claim(jobId).map((claimed) -> {
-			this.loops.leases().begin(claimed);
+			this.loops.leases().storeStartIfPreviouslyCrashed(claimed);
 			Attempt attempt = runHandler(claimed, jobId != null);
-			this.pauses.storeOpening(attempt.queue());
+			this.pauses.storeBreakerOpening(attempt.queue());
 			runUntilIdle(this.loops.recorder());
 			// Run the job again if its transaction had to roll back so that a side-effect
 			// step can be stored, or if a simulated crash kept its result from being
@@ -79,7 +79,7 @@ public final class ManualRuns {
 	}
 
 	private Optional<Attempt> claim(@Nullable UUID jobId) {
-		for (String queue : (jobId != null) ? List.<String>of() : this.pauses.probesDue()) {
+		for (String queue : (jobId != null) ? List.<String>of() : this.pauses.queuesDueForProbe()) {
 			Optional<ClaimedJob> probe = this.claims.claimNextProbe(this.types, this.queues, queue,
 					this.pauses.breaker(queue));
 			if (probe.isPresent()) {

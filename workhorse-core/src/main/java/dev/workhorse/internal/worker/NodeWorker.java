@@ -65,7 +65,7 @@ public final class NodeWorker {
 	 * @param stuck the number of such handlers by queue
 	 */
 	public void setExtraSlotsByQueue(Map<String, Integer> stuck) {
-		this.slotsByQueue.forEach((queue, slots) -> slots.replace(stuck.getOrDefault(queue, 0)));
+		this.slotsByQueue.forEach((queue, slots) -> slots.setExtraSlotsForStuckHandlers(stuck.getOrDefault(queue, 0)));
 	}
 
 	/**

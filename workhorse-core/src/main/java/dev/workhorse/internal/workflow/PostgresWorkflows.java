@@ -40,19 +40,19 @@ public final class PostgresWorkflows implements Workflows {
 
 	private final LinkQueries links;
 
-	private final Groups groups;
+	private final GroupServices groups;
 
-	private final OpenWorkflows open;
+	private final OpenWorkflows openWorkflows;
 
 	private final WorkflowGraphs graphs;
 
-	public PostgresWorkflows(JobResults results, PostgresSignals signals, LinkQueries links, Groups groups,
+	public PostgresWorkflows(JobResults results, PostgresSignals signals, LinkQueries links, GroupServices groups,
 			OpenWorkflows open, WorkflowGraphs graphs) {
 		this.results = results;
 		this.signals = signals;
 		this.links = links;
 		this.groups = groups;
-		this.open = open;
+		this.openWorkflows = open;
 		this.graphs = graphs;
 	}
 
@@ -83,7 +83,7 @@ public final class PostgresWorkflows implements Workflows {
 
 	@Override
 	public Page<SentSignal> sentSignals(UUID jobId, @Nullable String after, int max) {
-		return this.signals.sent().list(jobId, after, max);
+		return this.signals.sentSignals().list(jobId, after, max);
 	}
 
 	@Override
@@ -125,7 +125,7 @@ public final class PostgresWorkflows implements Workflows {
 
 	@Override
 	public Excerpt<WorkflowSummary> inProgress(int max) {
-		return this.open.list(max);
+		return this.openWorkflows.list(max);
 	}
 
 	@Override
@@ -139,7 +139,7 @@ public final class PostgresWorkflows implements Workflows {
 	 * @param queue accepts groups
 	 * @param cancellation cancels the members of groups
 	 */
-	public record Groups(PostgresQueue queue, BulkEngine cancellation) {
+	public record GroupServices(PostgresQueue queue, BulkEngine cancellation) {
 	}
 
 }

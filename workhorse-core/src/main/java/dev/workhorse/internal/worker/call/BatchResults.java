@@ -55,7 +55,7 @@ final class BatchResults {
 		if (attempt.stage().end()) {
 			this.recorder.record(AttemptResult.succeeded(attempt, result, duration()));
 		}
-		while (this.recorder.isFull() && !Thread.currentThread().isInterrupted()) {
+		while (this.recorder.isByteLimitReached() && !Thread.currentThread().isInterrupted()) {
 			LockSupport.parkNanos(FULL_RECORDER_POLL_INTERVAL.toNanos());
 		}
 	}

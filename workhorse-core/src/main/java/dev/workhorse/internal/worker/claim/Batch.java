@@ -21,17 +21,17 @@ public final class Batch {
 
 	private final Map<UUID, Attempt> attempts = new LinkedHashMap<>();
 
-	private int limit;
+	private int sizeLimit;
 
 	public Batch(Attempt first, BatchBudget budget) {
 		this.handler = first.definition();
 		this.budget = budget;
 		this.attempts.put(first.jobId(), first);
-		this.limit = Math.min(budget.maxJobsPerBatch(), maxSize(first));
+		this.sizeLimit = Math.min(budget.maxJobsPerBatch(), maxBatchSizeFor(first));
 	}
 
-	private static int maxSize(Attempt attempt) {
-		return maxSize(attempt.definition(), attempt.attempt(), attempt.maxAttempts(), attempt.job().crashes());
+	private static int maxBatchSizeFor(Attempt attempt) {
+		return maxBatchSizeFor(attempt.definition(), attempt.attempt(), attempt.maxAttempts(), attempt.job().crashes());
 	}
 
 	/**
@@ -39,7 +39,7 @@ public final class Batch {
 	 * each retry of the job. A job that makes every handler call fail is thus soon
 	 * isolated, and does not use up the attempts of other jobs.
 	 */
-	static int maxSize(HandlerDefinition handler, int attempt, int maxAttempts, int crashes) {
+	static int maxBatchSizeFor(HandlerDefinition handler, int attempt, int maxAttempts, int crashes) {
 		if (crashes > 0 || (attempt > 1 && attempt >= maxAttempts)) {
 			return 1;
 		}
@@ -51,11 +51,11 @@ public final class Batch {
 	 * Add an attempt if it fits.
 	 */
 	public boolean tryAdd(Attempt attempt) {
-		int newLimit = Math.min(this.limit, maxSize(attempt));
+		int newLimit = Math.min(this.sizeLimit, maxBatchSizeFor(attempt));
 		if (!attempt.type().equals(this.handler.type()) || this.attempts.size() >= newLimit) {
 			return false;
 		}
-		this.limit = newLimit;
+		this.sizeLimit = newLimit;
 		this.attempts.put(attempt.jobId(), attempt);
 		return true;
 	}
@@ -64,7 +64,7 @@ public final class Batch {
 	 * Remove an earlier attempt at the same job, which lost its lease while the batch was
 	 * being filled.
 	 */
-	void dropEarlier(Attempt newer) {
+	void releaseEarlierAttempt(Attempt newer) {
 		Attempt earlier = this.attempts.remove(newer.jobId());
 		if (earlier != null) {
 			earlier.release();
@@ -72,7 +72,7 @@ public final class Batch {
 	}
 
 	int freeCapacity() {
-		return this.limit - this.attempts.size();
+		return this.sizeLimit - this.attempts.size();
 	}
 
 	HandlerDefinition handler() {

@@ -53,7 +53,7 @@ record BatchCandidates(List<Integer> maxSizes, Duration longestWait, boolean cut
 			String options = rows.getString("options");
 			int maxAttempts = (options != null) ? Attempt.maxAttempts(handler, RunOptions.parse(options))
 					: Integer.MAX_VALUE;
-			maxSizes.add(Batch.maxSize(handler, rows.getInt("attempt"), maxAttempts, rows.getInt("crashes")));
+			maxSizes.add(Batch.maxBatchSizeFor(handler, rows.getInt("attempt"), maxAttempts, rows.getInt("crashes")));
 			longestWait = Math.max(longestWait, rows.getLong("overdue_ms"));
 		}
 		return new BatchCandidates(maxSizes, Duration.ofMillis(longestWait), false);
@@ -62,7 +62,7 @@ record BatchCandidates(List<Integer> maxSizes, Duration longestWait, boolean cut
 	/**
 	 * Count the candidates that can join a batch, up to the first that cannot.
 	 */
-	int fitting(Batch batch) {
+	int countThatFit(Batch batch) {
 		int size = batch.attempts().size();
 		int limit = size + batch.freeCapacity();
 		int count = 0;

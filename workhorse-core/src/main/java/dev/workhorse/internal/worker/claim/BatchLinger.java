@@ -24,7 +24,7 @@ final class BatchLinger {
 	 * backlog of other job types. Behind such a backlog, jobs wait anyway and the checks
 	 * are costly.
 	 */
-	private static final Duration SKIP_DURING_BACKLOG = Duration.ofMillis(250);
+	private static final Duration CHECK_PAUSE_DURING_BACKLOG = Duration.ofMillis(250);
 
 	private final SchemaJdbc jdbc;
 
@@ -46,7 +46,7 @@ final class BatchLinger {
 			.toList();
 	}
 
-	Claimable check() {
+	Claimable findClaimableTypes() {
 		if (this.handlersWithLinger.isEmpty() || NodeClock.nanos() - this.skipChecksUntil < 0) {
 			return this.allTypesClaimable;
 		}
@@ -57,7 +57,7 @@ final class BatchLinger {
 			BatchCandidates ready = BatchCandidates.find(this.jdbc, this.queue, this.allTypesClaimable.types(),
 					handler);
 			if (ready.cutShort()) {
-				this.skipChecksUntil = NodeClock.nanos() + SKIP_DURING_BACKLOG.toNanos();
+				this.skipChecksUntil = NodeClock.nanos() + CHECK_PAUSE_DURING_BACKLOG.toNanos();
 				return this.allTypesClaimable;
 			}
 			Batching batching = Objects.requireNonNull(handler.batching());

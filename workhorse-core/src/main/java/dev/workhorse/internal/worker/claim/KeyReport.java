@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Function;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.workhorse.internal.worker.claim.KeyScans.Slice;
+import dev.workhorse.internal.worker.claim.ConcurrencyKeyScanCursor.Slice;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,10 +29,10 @@ record KeyReport(@Nullable List<String> keys, List<Integer> ranks, boolean misse
 		Instant at, Duration untilExpiry, Slice slice) {
 
 	static KeyReport of(JsonNode json) {
-		Instant at = time(json.path("at"));
+		Instant at = parseInstant(json.path("at"));
 		JsonNode expiry = json.path("next_expiry");
 		Duration untilExpiry = (expiry.isNull()) ? SlotClaim.UNTIL_WOKEN
-				: Collections.max(List.of(LimitedClaims.SHORTEST_WAIT, Duration.between(at, time(expiry))));
+				: Collections.max(List.of(LimitedClaims.MIN_RATE_LIMIT_WAIT, Duration.between(at, parseInstant(expiry))));
 		JsonNode keys = json.path("keys");
 		return new KeyReport((keys.isNull()) ? null : list(keys, JsonNode::asText),
 				list(json.path("ranks"), JsonNode::asInt), json.path("missed_jobs").asBoolean(),
@@ -40,7 +40,7 @@ record KeyReport(@Nullable List<String> keys, List<Integer> ranks, boolean misse
 				new Slice(json.path("sliced").asInt(), json.path("last_rank").asInt(), json.path("last_key").asText()));
 	}
 
-	private static Instant time(JsonNode text) {
+	private static Instant parseInstant(JsonNode text) {
 		return OffsetDateTime.parse(text.asText()).toInstant();
 	}
 

@@ -62,7 +62,7 @@ record LimitedClaim(Claim claim, int capacity, RoundRobinCursor stop, boolean st
 	/**
 	 * Whether the claim includes a job with a limited concurrency key.
 	 */
-	boolean hasJobOfAKey() {
+	boolean hasJobWithLimitedKey() {
 		return jobs().stream().anyMatch((job) -> job.limitedConcurrencyKey() != null);
 	}
 

@@ -20,10 +20,10 @@ final class QueueCursors {
 	 * The cursor of each priority, keyed by the negated priority. The default priority
 	 * always has one.
 	 */
-	private final NavigableMap<Integer, ClaimCursor> cursors = new TreeMap<>();
+	private final NavigableMap<Integer, ClaimCursor> cursorsByRank = new TreeMap<>();
 
 	QueueCursors() {
-		add(0);
+		addCursorIfAbsent(0);
 	}
 
 	/**
@@ -32,11 +32,11 @@ final class QueueCursors {
 	 * @param since the claim must see all jobs that became due at or after this time
 	 * @return the positions, in the order of claims
 	 */
-	List<ClaimCursor> begin(Instant since) {
-		this.cursors
+	List<ClaimCursor> rewindTo(Instant since) {
+		this.cursorsByRank
 			.replaceAll((rank, cursor) -> (cursor.runAt().isBefore(since)) ? cursor : ClaimCursor.before(rank, since));
 		List<ClaimCursor> after = new ArrayList<>(ClaimRequest.FROM_START);
-		this.cursors.values()
+		this.cursorsByRank.values()
 			.stream()
 			.filter((cursor) -> !cursor.runAt().equals(ScanOverlap.START))
 			.forEach(after::add);
@@ -50,18 +50,18 @@ final class QueueCursors {
 	 * @param full whether it stopped because it had enough jobs
 	 */
 	void advance(List<ClaimCursor> claimed, boolean full) {
-		claimed.forEach((position) -> add(position.rank()));
-		NavigableMap<Integer, ClaimCursor> emptied = this.cursors;
+		claimed.forEach((position) -> addCursorIfAbsent(position.rank()));
+		NavigableMap<Integer, ClaimCursor> emptied = this.cursorsByRank;
 		if (full) {
 			ClaimCursor last = claimed.get(claimed.size() - 1);
-			this.cursors.put(last.rank(), last);
-			emptied = this.cursors.headMap(last.rank(), false);
+			this.cursorsByRank.put(last.rank(), last);
+			emptied = this.cursorsByRank.headMap(last.rank(), false);
 		}
 		emptied.replaceAll((rank, cursor) -> ClaimCursor.before(rank, Instant.MAX));
 	}
 
-	private void add(int rank) {
-		this.cursors.putIfAbsent(rank, ClaimCursor.before(rank, ScanOverlap.START));
+	private void addCursorIfAbsent(int rank) {
+		this.cursorsByRank.putIfAbsent(rank, ClaimCursor.before(rank, ScanOverlap.START));
 	}
 
 }

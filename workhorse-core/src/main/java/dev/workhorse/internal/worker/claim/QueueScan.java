@@ -39,18 +39,18 @@ final class QueueScan {
 	 * its start
 	 * @return the request, with the positions from which to read
 	 */
-	ClaimRequest begin(ClaimRequest request, Duration minFullScanInterval) {
-		return request.from(this.cursors.begin(this.overlap.begin(minFullScanInterval)));
+	ClaimRequest withStartCursors(ClaimRequest request, Duration minFullScanInterval) {
+		return request.withCursors(this.cursors.rewindTo(this.overlap.begin(minFullScanInterval)));
 	}
 
 	/**
 	 * If a claim had to skip due jobs, for example because of a pause, make the next
 	 * claim read back to the earliest of them.
 	 */
-	void keepLeftJobs(Claim claim) {
+	void rewindToSkippedJobs(Claim claim) {
 		Instant since = claim.leftSince();
 		if (since != null) {
-			this.overlap.moveBack(since);
+			this.overlap.rewindNextScanTo(since);
 		}
 	}
 

@@ -20,7 +20,7 @@ public final class QueueWarnings {
 	 * Check the queues that a node works on.
 	 * @param named the queues that its job types name
 	 */
-	public static void report(Map<String, QueueSettings> queues, Set<String> named) {
+	public static void warnAboutIneffectiveSettings(Map<String, QueueSettings> queues, Set<String> named) {
 		SetupWarnings warnings = SetupWarnings.shared();
 		Map<String, QueueSettings> sorted = new TreeMap<>(queues);
 		sorted.forEach((queue, settings) -> {

@@ -10,10 +10,10 @@
  * first job of each concurrency key can be claimed, whatever its state, so the order does
  * not depend on when jobs are made ready.
  * <p>
- * The class {@code Shortcuts} only narrows down where a claim of a queue with limits
+ * The class {@code ClaimScanState} only narrows down where a claim of a queue with limits
  * looks. Limits and order are checked under locks, so it can delay a job but never start
  * a wrong one. The exception is the count of running jobs for the limit of a whole queue,
- * which relies on {@code RunningJobs} being exact.
+ * which relies on {@code RunningJobsScanStart} being exact.
  */
 @NullMarked
 package dev.workhorse.internal.worker.claim;

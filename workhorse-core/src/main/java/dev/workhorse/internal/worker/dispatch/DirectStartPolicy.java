@@ -30,7 +30,7 @@ public record DirectStartPolicy(Map<String, QueueDispatcher> dispatchers, Result
 	 * The database sends the payload of such a job back, and the call waits for that
 	 * transfer.
 	 */
-	private static final int LONGEST_RETURNED_PAYLOAD = 8 * 1024;
+	private static final int MAX_PAYLOAD_LENGTH = 8 * 1024;
 
 	public @Nullable FreeSlot lendSlot(FreeSlot.NewJob job) {
 		QueueDispatcher dispatcher = this.dispatchers.get(job.definition().queue());
@@ -42,8 +42,8 @@ public record DirectStartPolicy(Map<String, QueueDispatcher> dispatchers, Result
 			return null;
 		}
 		JobClaimer claimer = dispatcher.claimer();
-		return (claimer.isPlain() && claimer.isRepeatable(job.definition().type()))
-				? dispatcher.lentSlots().lend(job, claimer.direct()) : null;
+		return (claimer.claimsFirstReadyJobs() && claimer.isSafeToRerun(job.definition().type()))
+				? dispatcher.lentSlots().lend(job, claimer.directClaims()) : null;
 	}
 
 	private static boolean jobAllows(FreeSlot.NewJob newJob) {
@@ -59,7 +59,7 @@ public record DirectStartPolicy(Map<String, QueueDispatcher> dispatchers, Result
 		// job with only one attempt would never run.
 		boolean repeatable = job.options().maxAttempts() > 1;
 		return due && unchangeable && repeatable && job.options().deadline() == null && job.concurrencyKey() == null
-				&& job.payload().length() <= LONGEST_RETURNED_PAYLOAD;
+				&& job.payload().length() <= MAX_PAYLOAD_LENGTH;
 	}
 
 	/**
@@ -68,7 +68,7 @@ public record DirectStartPolicy(Map<String, QueueDispatcher> dispatchers, Result
 	 * lease renewals and results the worker cannot store.
 	 */
 	private boolean workerAllows() {
-		return this.recorder.keepsUp() && this.loops.stream().noneMatch(Loop::isFailing);
+		return this.recorder.isRecordingPromptly() && this.loops.stream().noneMatch(Loop::isFailing);
 	}
 
 	/**

@@ -12,7 +12,7 @@ final class HandlerSpeed {
 
 	private volatile double averageNanos = Double.MAX_VALUE;
 
-	void record(long nanos) {
+	void recordHandlerDuration(long nanos) {
 		double average = this.averageNanos;
 		boolean slower = nanos > average || average == Double.MAX_VALUE;
 		// No lock: an update that is lost to another thread only leaves the average

@@ -30,7 +30,7 @@ final class PendingAnnouncement {
 	 * @return whether this node has held back a notification of new jobs since the
 	 * previous claim, in order to start them itself
 	 */
-	synchronized boolean beginClaim() {
+	synchronized boolean takeAddedSinceLastClaim() {
 		boolean fresh = this.addedSinceLastClaim;
 		this.addedSinceLastClaim = false;
 		return fresh;

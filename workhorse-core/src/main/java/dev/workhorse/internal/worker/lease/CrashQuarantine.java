@@ -27,16 +27,16 @@ public final class CrashQuarantine {
 	 * The longest time, counted from its claim, for which a job that is suspected of
 	 * crashing nodes keeps other suspected jobs from starting.
 	 */
-	static final Duration MAX_DURATION = Duration.ofMinutes(10);
+	static final Duration MAX_QUARANTINE_DURATION = Duration.ofMinutes(10);
 
 	/**
 	 * The attempts that were allowed to start although their jobs are suspected of
 	 * crashing nodes. Each stays in the list until its result is stored, because a crash
 	 * would lose the result.
 	 */
-	private final List<Attempt> running = new ArrayList<>();
+	private final List<Attempt> runningSuspects = new ArrayList<>();
 
-	private final List<Attempt> waiting = new ArrayList<>();
+	private final List<Attempt> waitingSuspects = new ArrayList<>();
 
 	/**
 	 * Whether an attempt may begin now. If its job was running when a node crashed, first
@@ -51,7 +51,7 @@ public final class CrashQuarantine {
 		if (!tryAdmit(attempt, awaited)) {
 			return false;
 		}
-		if (leases.tryBegin(attempt.lease())) {
+		if (leases.tryStoreAttemptStart(attempt.lease())) {
 			return true;
 		}
 		attempt.release();
@@ -72,14 +72,14 @@ public final class CrashQuarantine {
 
 	private synchronized boolean tryAdmit(Attempt attempt, Predicate<UUID> awaited) {
 		forgetEnded();
-		boolean free = (isOneCrashFromFailing(attempt)) ? this.running.isEmpty()
-				: this.running.stream().noneMatch(CrashQuarantine::isOneCrashFromFailing);
-		if (!free && !attempt.isOverdueIn(MAX_DURATION) && !awaited.test(attempt.jobId())) {
-			this.waiting.add(attempt);
+		boolean free = (isOneCrashFromFailing(attempt)) ? this.runningSuspects.isEmpty()
+				: this.runningSuspects.stream().noneMatch(CrashQuarantine::isOneCrashFromFailing);
+		if (!free && !attempt.isOverdueIn(MAX_QUARANTINE_DURATION) && !awaited.test(attempt.jobId())) {
+			this.waitingSuspects.add(attempt);
 			return false;
 		}
 		attempt.ownership().onRecordedOrLost(() -> nextAttemptsToRelease().forEach(Attempt::release));
-		this.running.add(attempt);
+		this.runningSuspects.add(attempt);
 		return true;
 	}
 
@@ -88,23 +88,23 @@ public final class CrashQuarantine {
 	}
 
 	private synchronized List<Attempt> waitingAttemptsOf(UUID jobId) {
-		return this.waiting.stream().filter((attempt) -> attempt.jobId().equals(jobId)).toList();
+		return this.waitingSuspects.stream().filter((attempt) -> attempt.jobId().equals(jobId)).toList();
 	}
 
 	private synchronized List<Attempt> nextAttemptsToRelease() {
 		forgetEnded();
-		if (!this.running.isEmpty() || this.waiting.isEmpty()) {
+		if (!this.runningSuspects.isEmpty() || this.waitingSuspects.isEmpty()) {
 			return List.of();
 		}
-		Attempt first = this.waiting.get(0);
+		Attempt first = this.waitingSuspects.get(0);
 		return (isOneCrashFromFailing(first)) ? List.of(first)
-				: this.waiting.stream().filter((attempt) -> !isOneCrashFromFailing(attempt)).toList();
+				: this.waitingSuspects.stream().filter((attempt) -> !isOneCrashFromFailing(attempt)).toList();
 	}
 
 	private void forgetEnded() {
-		this.running
-			.removeIf((attempt) -> attempt.ownership().isRecordedOrLost() || attempt.sinceClaim().compareTo(MAX_DURATION) > 0);
-		this.waiting.removeIf((attempt) -> attempt.stage().hasEnded());
+		this.runningSuspects
+			.removeIf((attempt) -> attempt.ownership().isRecordedOrLost() || attempt.sinceClaim().compareTo(MAX_QUARANTINE_DURATION) > 0);
+		this.waitingSuspects.removeIf((attempt) -> attempt.stage().hasEnded());
 	}
 
 }

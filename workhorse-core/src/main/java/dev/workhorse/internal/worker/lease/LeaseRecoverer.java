@@ -53,8 +53,8 @@ public final class LeaseRecoverer {
 	 */
 	public Set<String> recover(boolean anyExpired) {
 		long now = NodeClock.nanos();
-		List<ExpiredLease> found = (anyExpired && this.heartbeat.isSteady()) ? this.leases.findExpired() : List.of();
-		if (!this.heartbeat.isSteady()) {
+		List<ExpiredLease> found = (anyExpired && this.heartbeat.hasBeatenForWholeLease()) ? this.leases.findExpired() : List.of();
+		if (!this.heartbeat.hasBeatenForWholeLease()) {
 			// Discard what the query found. It may have been blocked during a database
 			// outage, after which all leases look expired.
 			found = List.of();
@@ -77,8 +77,8 @@ public final class LeaseRecoverer {
 			logger.info("Recovered jobs with expired leases: {}", queues.size());
 		}
 		Set<String> freed = new HashSet<>(queues);
-		if (anyExpired && this.heartbeat.isSteady() && this.heartbeat.noticesOutages()) {
-			freed.addAll(this.leases.removeDeadHandlers());
+		if (anyExpired && this.heartbeat.hasBeatenForWholeLease() && this.heartbeat.detectsDatabaseOutages()) {
+			freed.addAll(this.leases.removeHandlersOfDeadNodes());
 		}
 		return freed;
 	}
@@ -87,7 +87,7 @@ public final class LeaseRecoverer {
 	// renewed it. A node that sends no heartbeats can miss an outage, so it recovers only
 	// the jobs of nodes that are not registered as workers.
 	private boolean mayRecover(ExpiredLease expired) {
-		return this.heartbeat.noticesOutages() || !expired.workerKnown();
+		return this.heartbeat.detectsDatabaseOutages() || !expired.workerKnown();
 	}
 
 }

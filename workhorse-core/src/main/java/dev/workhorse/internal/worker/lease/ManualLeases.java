@@ -28,7 +28,7 @@ public final class ManualLeases extends Loop {
 
 	private final PostgresLeases leases;
 
-	private final OwnedAttempts owned;
+	private final OwnedAttempts ownedAttempts;
 
 	/**
 	 * A lock that keeps this loop from renewing a lease while {@link #recoverCrashed()}
@@ -48,30 +48,30 @@ public final class ManualLeases extends Loop {
 		super("lease-renewer");
 		this.heartbeat = heartbeat;
 		this.leases = leases;
-		this.owned = owned;
+		this.ownedAttempts = owned;
 	}
 
 	/**
 	 * Prepare this node for running its first job on a caller's thread.
 	 * @param sharedPool the source of the worker's connections, if handlers use it too
 	 */
-	public void prepare(@Nullable DataSource sharedPool) {
+	public void prepareForFirstRun(@Nullable DataSource sharedPool) {
 		this.sharedPool = sharedPool;
-		this.heartbeat.assumeSteady();
+		this.heartbeat.assumeBeatenForWholeLease();
 	}
 
 	/**
 	 * Call {@code run}, which polls, claims and runs one job on the caller's thread, and
 	 * keep renewing the job's lease until it returns.
 	 */
-	public <T> T during(Supplier<T> run) {
+	public <T> T runWithLeaseRenewal(Supplier<T> run) {
 		boolean othersRun = beginRun();
 		try {
 			if (othersRun) {
 				// Renew the leases of the jobs that other threads are running. A test may
 				// have moved the clock forward, and the coming poll must not recover
 				// those jobs as expired.
-				renew(Duration.ZERO);
+				renewLeasesOlderThan(Duration.ZERO);
 			}
 			this.heartbeat.assumeHeartbeatSucceeded();
 			return run.get();
@@ -89,9 +89,9 @@ public final class ManualLeases extends Loop {
 	 * If the job was running when a node crashed, store that its new attempt begins. Only
 	 * then does the database count a further crash against the job.
 	 */
-	public void begin(Attempt attempt) {
+	public void storeStartIfPreviouslyCrashed(Attempt attempt) {
 		if (attempt.job().crashes() > 0) {
-			this.leases.tryBegin(attempt.lease());
+			this.leases.tryStoreAttemptStart(attempt.lease());
 		}
 	}
 
@@ -102,14 +102,14 @@ public final class ManualLeases extends Loop {
 	 */
 	public boolean recoverCrashed() {
 		boolean runsAgain = false;
-		for (Attempt attempt : this.owned.all()) {
+		for (Attempt attempt : this.ownedAttempts.all()) {
 			if (attempt.hasCrashedOnThisThread()) {
 				attempt.steps().effects().storeDeferredEffects();
 				synchronized (this.renewalLock) {
 					this.leases.expire(attempt.lease());
 					runsAgain |= !this.leases.recover(List.of(attempt.lease())).isEmpty();
 				}
-				this.owned.lost(attempt, Ending.Kind.LOST);
+				this.ownedAttempts.onLeaseLost(attempt, Ending.Kind.LOST);
 			}
 		}
 		return runsAgain;
@@ -135,15 +135,15 @@ public final class ManualLeases extends Loop {
 
 	@Override
 	protected Duration round() {
-		if (!stopIfIdle() && !hasOneConnection()) {
-			renew(this.heartbeat.interval());
+		if (!stopIfIdle() && !sharesSingleConnection()) {
+			renewLeasesOlderThan(this.heartbeat.interval());
 		}
 		return this.heartbeat.interval();
 	}
 
 	// Whether the worker and the handlers share one single connection. Leases are not
 	// renewed then, because the renewal would become part of the handler's transaction.
-	private boolean hasOneConnection() {
+	private boolean sharesSingleConnection() {
 		try {
 			return this.sharedPool != null && this.sharedPool.isWrapperFor(SingleConnectionDataSource.class);
 		}
@@ -152,8 +152,8 @@ public final class ManualLeases extends Loop {
 		}
 	}
 
-	private void renew(Duration minAge) {
-		List<Attempt> running = this.owned.all()
+	private void renewLeasesOlderThan(Duration minAge) {
+		List<Attempt> running = this.ownedAttempts.all()
 			.stream()
 			.filter((attempt) -> attempt.thread().isRunningHandler() && attempt.sinceClaim().compareTo(minAge) >= 0)
 			.toList();

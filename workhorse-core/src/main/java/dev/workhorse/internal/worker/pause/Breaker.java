@@ -28,9 +28,9 @@ public final class Breaker {
 	 */
 	public static final Duration RAMP_UP_INTERVAL = Duration.ofSeconds(1);
 
-	private final int threshold;
+	private final int failuresToOpen;
 
-	private final boolean strict;
+	private final boolean requiresSuccessInFailedPhase;
 
 	private final AtomicInteger consecutiveFailures = new AtomicInteger();
 
@@ -72,23 +72,23 @@ public final class Breaker {
 	 * the same stage of its handler
 	 */
 	public Breaker(int threshold, boolean strict) {
-		this.threshold = threshold;
-		this.strict = strict;
+		this.failuresToOpen = threshold;
+		this.requiresSuccessInFailedPhase = strict;
 	}
 
-	public boolean isStrict() {
-		return this.strict;
+	public boolean requiresSuccessInFailedPhase() {
+		return this.requiresSuccessInFailedPhase;
 	}
 
 	/**
 	 * Set the action that puts the queue's prefetched jobs back into the queue, and wakes
 	 * the queue's dispatcher.
 	 */
-	public void onClaimsAheadRevoked(Runnable revocation) {
+	public void setRevokePrefetchAction(Runnable revocation) {
 		this.revokePrefetchAction = revocation;
 	}
 
-	void revokeClaimsAhead() {
+	void revokePrefetchedJobs() {
 		this.revokePrefetchAction.run();
 	}
 
@@ -97,12 +97,12 @@ public final class Breaker {
 	 * With a strict breaker, it does so only if a job of the same type has failed at the
 	 * same stage of its handler, or no failure is known.
 	 */
-	boolean showsRecovery(Phase call, Collection<Phase> failed) {
-		return !this.strict || failed.isEmpty() || failed.contains(call);
+	boolean successShowsRecovery(Phase call, Collection<Phase> failed) {
+		return !this.requiresSuccessInFailedPhase || failed.isEmpty() || failed.contains(call);
 	}
 
 	public void onSuccess(Phase call) {
-		if (this.consecutiveFailures.get() > 0 && showsRecovery(call, this.failedJobByPhase.keySet())) {
+		if (this.consecutiveFailures.get() > 0 && successShowsRecovery(call, this.failedJobByPhase.keySet())) {
 			forgetFailures();
 		}
 		if (this.state.get() == State.RECOVERING) {
@@ -113,17 +113,17 @@ public final class Breaker {
 	/**
 	 * Count a failure, unless its attempt was claimed before the breaker last closed.
 	 * This method does not access the database. If the breaker must open,
-	 * {@link QueuePauses#storeOpening} stores that later.
+	 * {@link QueuePauses#storeBreakerOpening} stores that later.
 	 */
 	public void onFailure(Phase call, UUID jobId, String errorType, Duration sinceClaim) {
-		if (this.threshold == 0 || isOpen() || sinceClaim.compareTo(timeSinceClosing()) > 0) {
+		if (this.failuresToOpen == 0 || isOpen() || sinceClaim.compareTo(timeSinceClosing()) > 0) {
 			return;
 		}
 		this.failedJobByPhase.put(call, jobId);
-		if (this.consecutiveFailures.incrementAndGet() >= this.threshold) {
-			String reason = "%d failures in a row, the last with %s".formatted(this.threshold, errorType);
+		if (this.consecutiveFailures.incrementAndGet() >= this.failuresToOpen) {
+			String reason = "%d failures in a row, the last with %s".formatted(this.failuresToOpen, errorType);
 			this.unstoredOpening.set(new Opening(reason, List.copyOf(this.failedJobByPhase.values())));
-			revokeClaimsAhead();
+			revokePrefetchedJobs();
 		}
 	}
 
@@ -194,7 +194,7 @@ public final class Breaker {
 		this.previouslyFailedProbeJob = (failedJobs.contains(jobId)) ? jobId : null;
 	}
 
-	boolean hadFailed(UUID probe) {
+	boolean probeJobHadFailedBefore(UUID probe) {
 		return probe.equals(this.previouslyFailedProbeJob);
 	}
 
@@ -216,7 +216,7 @@ public final class Breaker {
 	 * How many jobs of the queue this node may run at once: the full concurrency, or
 	 * fewer while it ramps up after the breaker has closed.
 	 */
-	public int slots(int concurrency) {
+	public int allowedConcurrency(int concurrency) {
 		if (this.state.get() != State.RECOVERING) {
 			return concurrency;
 		}

@@ -36,7 +36,7 @@ final class CrowdedQueue {
 
 	private final String queue;
 
-	private OffsetDateTime dueSince = OffsetDateTime.MIN;
+	private OffsetDateTime nextScanFromDueTime = OffsetDateTime.MIN;
 
 	private boolean cursorIsInKeylessJobs;
 
@@ -47,13 +47,13 @@ final class CrowdedQueue {
 		this.queue = queue;
 	}
 
-	boolean hasJobOf(Collection<String> types) {
+	boolean hasReadyJobOfTypes(Collection<String> types) {
 		return this.jdbc.extract(FIND_HANDLED_JOB,
 				new MapSqlParameterSource("queue", this.queue).addValue("types", SqlArrays.text(types))
-					.addValue("since", this.dueSince)
+					.addValue("since", this.nextScanFromDueTime)
 					.addValue("after_keyless", this.cursorIsInKeylessJobs)
 					.addValue("after_rank", this.cursor.rank())
-					.addValue("after_run_at", ScanOverlap.text(this.cursor.runAt()))
+					.addValue("after_run_at", ScanOverlap.toSqlTimestamp(this.cursor.runAt()))
 					.addValue("after_id", this.cursor.jobId())
 					.addValue("max_jobs", JOBS_PER_SCAN),
 				this::readResultAndAdvance);
@@ -68,7 +68,7 @@ final class CrowdedQueue {
 			// until it is claimed.
 			return true;
 		}
-		this.dueSince = row.getObject("at", OffsetDateTime.class).minus(SCAN_OVERLAP);
+		this.nextScanFromDueTime = row.getObject("at", OffsetDateTime.class).minus(SCAN_OVERLAP);
 		this.cursorIsInKeylessJobs = row.getBoolean("keyless");
 		this.cursor = (row.getObject("job_id") != null) ? ClaimCursor.of(row) : ClaimCursor.START;
 		return false;

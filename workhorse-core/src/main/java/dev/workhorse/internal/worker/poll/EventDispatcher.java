@@ -25,7 +25,7 @@ public final class EventDispatcher extends Loop {
 	 * The maximum number of events that one statement turns into jobs. Together with
 	 * {@link #MAX_SUBSCRIBERS}, it limits how many payloads the statement copies.
 	 */
-	private static final int MAX_EVENTS = 20;
+	private static final int MAX_EVENTS_PER_STATEMENT = 20;
 
 	private static final int MAX_SUBSCRIBERS = 20;
 
@@ -47,7 +47,7 @@ public final class EventDispatcher extends Loop {
 
 	@Override
 	protected Duration round() {
-		MapSqlParameterSource values = new MapSqlParameterSource("max_events", MAX_EVENTS).addValue("max_subscribers",
+		MapSqlParameterSource values = new MapSqlParameterSource("max_events", MAX_EVENTS_PER_STATEMENT).addValue("max_subscribers",
 				MAX_SUBSCRIBERS);
 		return this.jdbc.queryOne(DISPATCH_EVENTS, values, (row, index) -> {
 			SqlValues.texts(row, "queues")
@@ -55,7 +55,7 @@ public final class EventDispatcher extends Loop {
 			if (row.getBoolean("awaited")) {
 				this.wakeUps.wakePromoterAfter(Duration.ZERO);
 			}
-			return (row.getBoolean("unfinished") || row.getInt("events") == MAX_EVENTS) ? Duration.ZERO : UNTIL_WOKEN;
+			return (row.getBoolean("unfinished") || row.getInt("events") == MAX_EVENTS_PER_STATEMENT) ? Duration.ZERO : UNTIL_WOKEN;
 		});
 	}
 

@@ -19,7 +19,7 @@ final class PollSchedule {
 	/** When the last poll that succeeded began. */
 	private volatile @Nullable Long polledAt;
 
-	private volatile long nextPoll = NodeClock.nanos();
+	private volatile long nextPollAt = NodeClock.nanos();
 
 	private @Nullable Idleness idleness;
 
@@ -39,16 +39,16 @@ final class PollSchedule {
 	}
 
 	boolean isDue(long now) {
-		return now - this.nextPoll >= 0;
+		return now - this.nextPollAt >= 0;
 	}
 
 	void makeDue() {
-		this.nextPoll = NodeClock.nanos();
+		this.nextPollAt = NodeClock.nanos();
 	}
 
 	void onPolled(long began) {
 		this.polledAt = began;
-		this.nextPoll = began + this.interval.toNanos();
+		this.nextPollAt = began + this.interval.toNanos();
 	}
 
 	void onWorkFound() {
@@ -72,7 +72,7 @@ final class PollSchedule {
 	 * then
 	 */
 	Duration untilPoll(@Nullable Duration nextOccurrence) {
-		Duration regular = Duration.ofNanos(Math.max(0, this.nextPoll - NodeClock.nanos()));
+		Duration regular = Duration.ofNanos(Math.max(0, this.nextPollAt - NodeClock.nanos()));
 		if (this.idleness == null || !this.idleness.maySlowDownPolling()) {
 			return regular;
 		}

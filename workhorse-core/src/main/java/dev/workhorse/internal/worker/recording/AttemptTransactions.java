@@ -52,7 +52,7 @@ public final class AttemptTransactions {
 	 * attempt's result.
 	 * @throws LeaseLostException if the attempt has lost its lease
 	 */
-	public void begin(Lease lease) {
+	public void tagHandlerTransaction(Lease lease) {
 		if (!this.jdbc.queryOne(BEGIN_HANDLER_TRANSACTION, lease.values(),
 				(row, index) -> row.getBoolean("has_lease"))) {
 			throw new LeaseLostException("Starting the handler");
@@ -64,15 +64,15 @@ public final class AttemptTransactions {
 	 * find and end it. The leases of the jobs are not checked here, but before the
 	 * transaction commits.
 	 */
-	public void beginBatch(List<Lease> leases) {
+	public void tagBatchTransaction(List<Lease> leases) {
 		this.jdbc.extract(BEGIN_BATCH_TRANSACTION, Lease.values(leases), ResultSet::next);
 	}
 
 	/**
 	 * End the database sessions in which these attempts have an open transaction.
 	 */
-	public void end(Collection<Lease> leases) {
-		String advice = (leases.isEmpty()) ? null : tryToEnd(leases);
+	public void terminateSessions(Collection<Lease> leases) {
+		String advice = (leases.isEmpty()) ? null : terminateOrGetPrivilegeAdvice(leases);
 		if (advice != null) {
 			this.warnings.report(SetupWarning.UNENDED_TRANSACTIONS,
 					"Could not end the open transactions of attempts "
@@ -86,7 +86,7 @@ public final class AttemptTransactions {
 	 * as far as the database user is allowed to.
 	 * @return advice on how to grant a missing privilege, {@code null} if none is missing
 	 */
-	private @Nullable String tryToEnd(Collection<Lease> leases) {
+	private @Nullable String terminateOrGetPrivilegeAdvice(Collection<Lease> leases) {
 		try {
 			List<Boolean> ended = this.jdbc.query(END_TRANSACTIONS, Lease.values(leases),
 					(row, index) -> row.getBoolean("ended"));

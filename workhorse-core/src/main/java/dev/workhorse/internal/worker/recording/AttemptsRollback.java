@@ -11,14 +11,14 @@ import dev.workhorse.internal.durable.Lease;
  */
 public final class AttemptsRollback extends RuntimeException {
 
-	private final List<Lease> lost;
+	private final List<Lease> lostLeases;
 
 	public AttemptsRollback(List<Lease> lost) {
-		this.lost = lost;
+		this.lostLeases = lost;
 	}
 
-	public List<Lease> lost() {
-		return this.lost;
+	public List<Lease> lostLeases() {
+		return this.lostLeases;
 	}
 
 }

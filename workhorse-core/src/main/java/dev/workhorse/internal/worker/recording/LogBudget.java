@@ -18,9 +18,9 @@ final class LogBudget {
 
 	static final Duration WINDOW = Duration.ofMinutes(1);
 
-	static final int MAX_LINES = 30;
+	static final int MAX_LINES_PER_WINDOW = 30;
 
-	static final int MAX_SUMMARIES = 10;
+	static final int MAX_SUMMARY_LINES = 10;
 
 	static final int MAX_TOPICS = 1_000;
 
@@ -32,12 +32,12 @@ final class LogBudget {
 
 	private final int linesPerTopic;
 
-	private final Duration period;
+	private final Duration topicLimitPeriod;
 
-	private final Map<String, Usage> usages = new LinkedHashMap<>() {
+	private final Map<String, TopicLineCount> lineCountsByTopicVariant = new LinkedHashMap<>() {
 
 		@Override
-		protected boolean removeEldestEntry(Map.Entry<String, Usage> eldest) {
+		protected boolean removeEldestEntry(Map.Entry<String, TopicLineCount> eldest) {
 			return size() > MAX_TOPICS;
 		}
 
@@ -53,7 +53,7 @@ final class LogBudget {
 
 	LogBudget(int linesPerTopic, Duration period) {
 		this.linesPerTopic = linesPerTopic;
-		this.period = period;
+		this.topicLimitPeriod = period;
 	}
 
 	/**
@@ -64,14 +64,14 @@ final class LogBudget {
 	 */
 	synchronized boolean admit(String topic, String variant) {
 		long now = NodeClock.nanos();
-		Usage usage = this.usages.get(topic + variant);
+		TopicLineCount usage = this.lineCountsByTopicVariant.get(topic + variant);
 		boolean first = usage == null || now - usage.since() >= FORGET_TOPIC_AFTER.toNanos();
-		if (usage == null || now - usage.since() >= this.period.toNanos()) {
-			usage = new Usage(now, 0);
+		if (usage == null || now - usage.since() >= this.topicLimitPeriod.toNanos()) {
+			usage = new TopicLineCount(now, 0);
 		}
-		if (this.linesInWindow < ((first) ? MAX_TOPICS : MAX_LINES) && usage.lines() < this.linesPerTopic) {
+		if (this.linesInWindow < ((first) ? MAX_TOPICS : MAX_LINES_PER_WINDOW) && usage.lines() < this.linesPerTopic) {
 			this.linesInWindow++;
-			this.usages.put(topic + variant, new Usage(usage.since(), usage.lines() + 1));
+			this.lineCountsByTopicVariant.put(topic + variant, new TopicLineCount(usage.since(), usage.lines() + 1));
 			return true;
 		}
 		this.totalSuppressed++;
@@ -95,7 +95,7 @@ final class LogBudget {
 		List<Map.Entry<String, Long>> frequent = this.suppressedByTopic.entrySet()
 			.stream()
 			.sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-			.limit(MAX_SUMMARIES)
+			.limit(MAX_SUMMARY_LINES)
 			.toList();
 		List<String> summaries = new ArrayList<>();
 		frequent
@@ -111,7 +111,7 @@ final class LogBudget {
 		return summaries;
 	}
 
-	private record Usage(long since, int lines) {
+	private record TopicLineCount(long since, int lines) {
 	}
 
 }

@@ -42,7 +42,7 @@ final class RunLocks {
 	 */
 	private static final Duration MIN_WAIT_BEFORE_ROLLBACK = Duration.ofSeconds(1);
 
-	private static final long MAX_PAUSE_MILLIS = 100;
+	private static final long MAX_RETRY_PAUSE_MILLIS = 100;
 
 	private final SchemaJdbc jdbc;
 
@@ -58,7 +58,7 @@ final class RunLocks {
 	void lock(List<Lease> leases) throws InterruptedException {
 		Deadline patience = Deadline.after(MIN_WAIT_BEFORE_ROLLBACK);
 		this.jdbc.template().execute("savepoint workhorse_runs");
-		for (long pause = 1;; pause = Math.min(2 * pause, MAX_PAUSE_MILLIS)) {
+		for (long pause = 1;; pause = Math.min(2 * pause, MAX_RETRY_PAUSE_MILLIS)) {
 			List<FailedLock> missed = tryLock(leases);
 			if (missed.isEmpty()) {
 				return;

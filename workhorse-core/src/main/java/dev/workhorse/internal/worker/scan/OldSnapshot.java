@@ -18,7 +18,7 @@ public final class OldSnapshot {
 	 * A transaction's snapshot counts as old once it keeps vacuum from removing the index
 	 * entries of this many ended attempts.
 	 */
-	public static final int MIN_DEAD_ATTEMPTS = 2_000;
+	public static final int DEAD_ENTRIES_TO_COUNT_AS_OLD = 2_000;
 
 	/**
 	 * The interval between full index scans grows by one second for this many index
@@ -29,12 +29,12 @@ public final class OldSnapshot {
 
 	private static final Duration MAX_FULL_SCAN_INTERVAL = Duration.ofMinutes(1);
 
-	private volatile long deadAttempts;
+	private volatile long deadIndexEntries;
 
 	private volatile ClockReading clock = new ClockReading(Instant.EPOCH, NodeClock.nanos());
 
-	public void updateDeadAttempts(long deadAttempts) {
-		this.deadAttempts = deadAttempts;
+	public void updateDeadIndexEntries(long deadAttempts) {
+		this.deadIndexEntries = deadAttempts;
 	}
 
 	public void updateDatabaseTime(Instant databaseTime) {
@@ -42,7 +42,7 @@ public final class OldSnapshot {
 	}
 
 	public boolean exists() {
-		return this.deadAttempts > 0;
+		return this.deadIndexEntries > 0;
 	}
 
 	/**
@@ -50,7 +50,7 @@ public final class OldSnapshot {
 	 * transaction keeps vacuum from removing dead index entries.
 	 */
 	public Duration fullScanInterval() {
-		Duration interval = Duration.ofSeconds(this.deadAttempts).dividedBy(DEAD_ENTRIES_PER_SECOND_OF_INTERVAL);
+		Duration interval = Duration.ofSeconds(this.deadIndexEntries).dividedBy(DEAD_ENTRIES_PER_SECOND_OF_INTERVAL);
 		return Collections.min(List.of(interval, MAX_FULL_SCAN_INTERVAL));
 	}
 
@@ -58,7 +58,7 @@ public final class OldSnapshot {
 	 * Estimate the database's current time from its last reported time. The estimate may
 	 * be slightly too early.
 	 */
-	public Instant now() {
+	public Instant estimatedDatabaseTime() {
 		ClockReading last = this.clock;
 		return last.time().plusNanos(NodeClock.nanos() - last.receivedAt());
 	}

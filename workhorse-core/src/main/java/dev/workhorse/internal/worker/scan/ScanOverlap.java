@@ -64,7 +64,7 @@ public final class ScanOverlap {
 			return scan.apply(since);
 		}
 		catch (RuntimeException ex) {
-			moveBack(since);
+			rewindNextScanTo(since);
 			throw ex;
 		}
 	}
@@ -78,22 +78,22 @@ public final class ScanOverlap {
 	 */
 	public synchronized Instant begin(Duration minFullScanInterval) {
 		long nanos = NodeClock.nanos();
-		Instant now = this.snapshot.now();
+		Instant now = this.snapshot.estimatedDatabaseTime();
 		long interval = (this.fullScanRequested) ? requestedFullScanIntervalNanos()
 				: Math.max(minFullScanInterval.toNanos(), this.snapshot.fullScanInterval().toNanos());
 		if (nanos - this.lastFullScanAt >= interval) {
-			moveBack(START);
+			rewindNextScanTo(START);
 			this.lastFullScanAt = nanos;
 			this.fullScanRequested = false;
 		}
 		if (this.nextScanStart.equals(START) || nanos - this.lastLongScanAt >= LONG_OVERLAP_INTERVAL.toNanos()) {
-			moveBack(this.nextLongScanStart);
+			rewindNextScanTo(this.nextLongScanStart);
 			this.nextLongScanStart = now.minus(LONG_OVERLAP);
 			this.lastLongScanAt = nanos;
 		}
 		// Never begin later than shortly before now, in case the database's clock was set
 		// back.
-		moveBack(now.minus(SHORT_OVERLAP));
+		rewindNextScanTo(now.minus(SHORT_OVERLAP));
 		Instant since = this.nextScanStart;
 		this.nextScanStart = now.minus(SHORT_OVERLAP);
 		return since;
@@ -103,7 +103,7 @@ public final class ScanOverlap {
 	 * Make the next scan begin at the given time or earlier, so that it finds a row that
 	 * is known to have this timestamp.
 	 */
-	public synchronized void moveBack(Instant time) {
+	public synchronized void rewindNextScanTo(Instant time) {
 		if (time.isBefore(this.nextScanStart)) {
 			this.nextScanStart = time;
 		}
@@ -115,12 +115,12 @@ public final class ScanOverlap {
 	 * requested.
 	 * @param age the maximum age of the row's timestamp
 	 */
-	public synchronized void expect(Duration age) {
+	public synchronized void coverRowsOfAge(Duration age) {
 		if (age.compareTo(LONG_OVERLAP) > 0) {
 			requestFullScan();
 		}
 		else {
-			moveBack(this.snapshot.now().minus(age).minus(SHORT_OVERLAP));
+			rewindNextScanTo(this.snapshot.estimatedDatabaseTime().minus(age).minus(SHORT_OVERLAP));
 		}
 	}
 
@@ -131,7 +131,7 @@ public final class ScanOverlap {
 	/**
 	 * Shorten a wait, so that it ends when a requested full scan is due.
 	 */
-	public synchronized Duration shortenWait(Duration wait) {
+	public synchronized Duration capWaitAtFullScan(Duration wait) {
 		Duration untilFullScan = Duration
 			.ofNanos(Math.max(0, this.lastFullScanAt + requestedFullScanIntervalNanos() - NodeClock.nanos()));
 		return (this.fullScanRequested && this.snapshot.exists() && untilFullScan.compareTo(wait) < 0) ? untilFullScan
@@ -146,7 +146,7 @@ public final class ScanOverlap {
 	 * Format a time as an SQL parameter. Times before 1970 become {@code -infinity}: no
 	 * job is due that early, and PostgreSQL cannot parse all of them as Java prints them.
 	 */
-	public static String text(Instant since) {
+	public static String toSqlTimestamp(Instant since) {
 		return (since.isBefore(Instant.EPOCH)) ? "-infinity" : since.toString();
 	}
 

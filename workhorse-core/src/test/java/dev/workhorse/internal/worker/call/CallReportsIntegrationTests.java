@@ -252,7 +252,7 @@ class CallReportsIntegrationTests extends AbstractPartsTests {
 	}
 
 	private boolean opens() {
-		this.pauses.storeOpening("q");
+		this.pauses.storeBreakerOpening("q");
 		return this.database.count("queue_control") > 0;
 	}
 

@@ -149,7 +149,7 @@ class TimeoutsIntegrationTests extends AbstractPartsTests {
 		assertThat(this.seen).containsExactly(true);
 		assertThat(this.recorder.overdue().isNegative()).isFalse();
 		round.get().run();
-		this.owned.lost(attempt(), Ending.Kind.SUPERSEDED);
+		this.owned.onLeaseLost(attempt(), Ending.Kind.SUPERSEDED);
 		assertThat(this.recorder.overdue().isNegative()).isFalse();
 	}
 

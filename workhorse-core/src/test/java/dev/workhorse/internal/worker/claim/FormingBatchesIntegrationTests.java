@@ -37,7 +37,7 @@ class FormingBatchesIntegrationTests extends AbstractPartsTests {
 	@CsvSource({ "1, 5, 0, 8", "2, 5, 0, 4", "3, 5, 0, 2", "5, 9, 0, 1", "33, 99, 0, 1", "2, 2, 0, 1", "1, 1, 0, 8",
 			"1, 5, 1, 1" })
 	void batchHalvesWithEachRetryAndALastAttemptOrACrashRunsAlone(int attempt, int maxAttempts, int crashes, int size) {
-		assertThat(Batch.maxSize(this.handlers.get("work"), attempt, maxAttempts, crashes)).isEqualTo(size);
+		assertThat(Batch.maxBatchSizeFor(this.handlers.get("work"), attempt, maxAttempts, crashes)).isEqualTo(size);
 	}
 
 	@Test
@@ -141,7 +141,7 @@ class FormingBatchesIntegrationTests extends AbstractPartsTests {
 	void fullBatchSkipsTheBatchLingerAndItsClaimLeavesTheNextOneAlone() {
 		jobs(9, "priority = 0");
 		SlotClaim claim = new JobClaimer("q", QueueSettings.DEFAULTS, this.claims, this.handlers, new OldSnapshot())
-			.forFreeSlots(10);
+			.claimForFreeSlots(10);
 		assertThat(claim.jobs()).hasSize(8);
 		assertThat(claim.untilNext()).isZero();
 	}
@@ -165,7 +165,7 @@ class FormingBatchesIntegrationTests extends AbstractPartsTests {
 		Attempt earlier = attempt();
 		setRun(earlier.jobId(), "state = 'ready', worker = null");
 		Attempt newer = attempt(earlier.jobId());
-		assertThat(batches(QueueSettings.DEFAULTS).form(List.of(earlier, newer), 1, this.runner))
+		assertThat(batches(QueueSettings.DEFAULTS).formBatches(List.of(earlier, newer), 1, this.runner))
 			.flatExtracting(Batch::attempts)
 			.containsExactly(newer);
 		assertThat(earlier.stage().hasEnded()).isTrue();
@@ -204,7 +204,7 @@ class FormingBatchesIntegrationTests extends AbstractPartsTests {
 	}
 
 	private Claimable claimable() {
-		return new BatchLinger(this.jdbc, "q", this.handlers).check();
+		return new BatchLinger(this.jdbc, "q", this.handlers).findClaimableTypes();
 	}
 
 	private BatchClaims batches(QueueSettings settings) {
@@ -212,7 +212,7 @@ class FormingBatchesIntegrationTests extends AbstractPartsTests {
 	}
 
 	private List<Integer> sizes(BatchClaims batches, List<Attempt> claimed, int slots) {
-		return batches.form(claimed, slots, this.runner).stream().map((batch) -> batch.attempts().size()).toList();
+		return batches.formBatches(claimed, slots, this.runner).stream().map((batch) -> batch.attempts().size()).toList();
 	}
 
 }

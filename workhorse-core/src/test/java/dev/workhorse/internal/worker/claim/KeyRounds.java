@@ -14,13 +14,13 @@ public final class KeyRounds {
 	}
 
 	public static boolean isWithinRound(JobClaimer claimer) {
-		LimitedClaims limited = claimer.limited();
-		return limited != null && limited.resumes();
+		LimitedClaims limited = claimer.limitedClaims();
+		return limited != null && limited.isKeyPassIncomplete();
 	}
 
 	/** Whether the claimer has been told of a ready job since the last call. */
-	public static boolean takeOutdated(JobClaimer claimer) {
-		return Objects.requireNonNull(claimer.limited()).takeOutdated();
+	public static boolean takeNeedForAnotherPass(JobClaimer claimer) {
+		return Objects.requireNonNull(claimer.limitedClaims()).takeNeedForAnotherPass();
 	}
 
 }

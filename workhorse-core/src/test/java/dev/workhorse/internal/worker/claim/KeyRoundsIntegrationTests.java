@@ -54,10 +54,10 @@ class KeyRoundsIntegrationTests extends AbstractPartsTests {
 		fullKeys();
 		claim(5);
 		if (freed) {
-			this.limited.onFreed("passed");
+			this.limited.onKeyFreed("passed");
 		}
 		else {
-			this.limited.onReady();
+			this.limited.onJobReady();
 		}
 		assertThat(claim(5).untilNext()).isEqualTo(PAUSE);
 		claim(5);
@@ -85,7 +85,7 @@ class KeyRoundsIntegrationTests extends AbstractPartsTests {
 		fullKeys();
 		fullKeys();
 		UUID freed = job("concurrency_key = 'z'");
-		this.limited.onFreed("z");
+		this.limited.onKeyFreed("z");
 		if (busy) {
 			whileLocked("select workhorse.try_lock_key('q', 'z')", () -> claim(1));
 		}
@@ -160,7 +160,7 @@ class KeyRoundsIntegrationTests extends AbstractPartsTests {
 	private LimitedClaims limitedBy(QueueSettings settings) {
 		OldSnapshot none = new OldSnapshot();
 		none.updateDatabaseTime(NOW);
-		return new LimitedClaims(this.claims, settings, new Shortcuts(List.of("work"), none));
+		return new LimitedClaims(this.claims, settings, new ClaimScanState(List.of("work"), none));
 	}
 
 	private void usedUpKeys(int keys) {

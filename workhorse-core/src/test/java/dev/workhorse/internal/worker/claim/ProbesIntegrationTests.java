@@ -166,9 +166,9 @@ class ProbesIntegrationTests extends AbstractPartsTests {
 
 	@Test
 	void keyInTheMiddleOfALargeBacklogProbes() {
-		jobs(Probes.MAX_JOBS + 1, "concurrency_key = 'a', run_at = run_at - interval '2 seconds'");
+		jobs(Probes.MAX_CANDIDATE_JOBS + 1, "concurrency_key = 'a', run_at = run_at - interval '2 seconds'");
 		UUID other = job("concurrency_key = 'b', run_at = ?", at(-1));
-		jobs(Probes.MAX_JOBS + 1, "concurrency_key = 'a'");
+		jobs(Probes.MAX_CANDIDATE_JOBS + 1, "concurrency_key = 'a'");
 		assertThat(Stream.generate(this::failProbe).limit(3)).endsWith(other);
 	}
 
@@ -176,8 +176,8 @@ class ProbesIntegrationTests extends AbstractPartsTests {
 	void walkContinuesUntilItFindsTheOnlyKeyThatCanRun() {
 		limit(ORDERED);
 		String key = "concurrency_key = 'a' || get_byte(uuid_send(job_id), 0)";
-		jobs(2 * Probes.MAX_JOBS, key + ", run_at = run_at - interval '2 seconds'");
-		jobs(Probes.MAX_JOBS + 100, key);
+		jobs(2 * Probes.MAX_CANDIDATE_JOBS, key + ", run_at = run_at - interval '2 seconds'");
+		jobs(Probes.MAX_CANDIDATE_JOBS + 100, key);
 		execute("update workhorse.job_run set state = 'scheduled' where job_id in"
 				+ " (select distinct on (concurrency_key) job_id from workhorse.job_run"
 				+ " order by concurrency_key, run_at, job_id)");

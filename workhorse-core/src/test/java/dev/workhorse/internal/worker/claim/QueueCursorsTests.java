@@ -22,29 +22,29 @@ class QueueCursorsTests {
 
 	@Test
 	void claimsBeginAtTheStartUntilOneHasReadThere() {
-		assertThat(this.cursors.begin(SINCE)).containsExactly(ClaimCursor.START);
+		assertThat(this.cursors.rewindTo(SINCE)).containsExactly(ClaimCursor.START);
 	}
 
 	@Test
 	void fullClaimPassesHigherPrioritiesAndLeavesLowerOnes() {
 		this.cursors.advance(List.of(ClaimCursor.before(-2, SINCE), LAST), true);
-		assertThat(this.cursors.begin(SINCE)).containsExactly(ClaimCursor.START, ClaimCursor.before(-2, SINCE), LAST);
+		assertThat(this.cursors.rewindTo(SINCE)).containsExactly(ClaimCursor.START, ClaimCursor.before(-2, SINCE), LAST);
 	}
 
 	@Test
 	void shortClaimPassesEveryKnownPriorityAndTheDefaultOne() {
 		this.cursors.advance(List.of(LAST), false);
-		assertThat(this.cursors.begin(SINCE)).containsExactly(ClaimCursor.START, ClaimCursor.before(-1, SINCE),
+		assertThat(this.cursors.rewindTo(SINCE)).containsExactly(ClaimCursor.START, ClaimCursor.before(-1, SINCE),
 				ClaimCursor.before(0, SINCE));
 	}
 
 	@Test
 	void cursorGoesBackToTheOverlapAndAFullScanResetsIt() {
 		this.cursors.advance(List.of(LAST), true);
-		assertThat(this.cursors.begin(LAST.runAt())).containsExactly(ClaimCursor.START,
+		assertThat(this.cursors.rewindTo(LAST.runAt())).containsExactly(ClaimCursor.START,
 				ClaimCursor.before(-1, LAST.runAt()));
-		assertThat(this.cursors.begin(ScanOverlap.START)).containsExactly(ClaimCursor.START);
-		assertThat(this.cursors.begin(SINCE)).containsExactly(ClaimCursor.START);
+		assertThat(this.cursors.rewindTo(ScanOverlap.START)).containsExactly(ClaimCursor.START);
+		assertThat(this.cursors.rewindTo(SINCE)).containsExactly(ClaimCursor.START);
 	}
 
 }

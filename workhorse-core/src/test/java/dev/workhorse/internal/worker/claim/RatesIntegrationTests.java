@@ -106,7 +106,7 @@ class RatesIntegrationTests {
 				: QueueSettings.DEFAULTS.withQueueLimits(limits);
 		PostgresClaims claims = new PostgresClaims(new SchemaJdbc(database.dataSource(), "workhorse"),
 				UUID.randomUUID(), HOUR, 10_000);
-		return new LimitedClaims(claims, settings, new Shortcuts(List.of("work"), new OldSnapshot()))
+		return new LimitedClaims(claims, settings, new ClaimScanState(List.of("work"), new OldSnapshot()))
 			.claim(new ClaimRequest(this.queue, List.of("work"), null, 50, ClaimRequest.FROM_START));
 	}
 

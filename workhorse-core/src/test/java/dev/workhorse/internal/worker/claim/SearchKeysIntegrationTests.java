@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 import dev.workhorse.internal.json.JsonText;
 import dev.workhorse.internal.worker.AbstractStatementTests;
-import dev.workhorse.internal.worker.claim.KeyScans.Slice;
+import dev.workhorse.internal.worker.claim.ConcurrencyKeyScanCursor.Slice;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

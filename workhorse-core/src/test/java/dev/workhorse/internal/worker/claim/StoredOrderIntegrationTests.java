@@ -132,7 +132,7 @@ class StoredOrderIntegrationTests {
 	private List<String> claim(QueueSettings settings) {
 		Map<String, HandlerDefinition> handlers = Map.of("work",
 				HandlerDefinition.of("work", Integer.class, (payload, job) -> null));
-		return new JobClaimer("default", settings, this.claims, handlers, new OldSnapshot()).forFreeSlots(10)
+		return new JobClaimer("default", settings, this.claims, handlers, new OldSnapshot()).claimForFreeSlots(10)
 			.jobs()
 			.stream()
 			.map(ClaimedJob::payload)

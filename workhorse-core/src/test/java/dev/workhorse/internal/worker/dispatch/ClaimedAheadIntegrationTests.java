@@ -117,7 +117,7 @@ class ClaimedAheadIntegrationTests {
 		HandlerDefinition definition = HandlerDefinition.of("work", String.class, (payload, context) -> null);
 		Attempt attempt = Attempts.claim(database, "on-the-way", definition).get(0);
 		OwnedAttempts owned = Attempts.owned();
-		owned.request(job, Attempt::release);
+		owned.applyStopRequest(job, Attempt::release);
 		owned.add(List.of(attempt));
 		assertThat(attempt.stage().begin()).isFalse();
 		database.jobs().cancel(job, new Audit("ada", "done"));

@@ -66,7 +66,7 @@ class DispatchedJobsIntegrationTests extends AbstractDispatcherTests {
 			long sentAt = NodeClock.nanos();
 			NodeClock.advance(Duration.ofNanos(1));
 			if (revoked) {
-				this.dispatched.revokeClaimsAhead();
+				this.dispatched.revokePrefetchedJobs();
 			}
 			this.dispatched.add(List.of(attempt), true, sentAt);
 			runNextTask(this.slots);
@@ -88,10 +88,10 @@ class DispatchedJobsIntegrationTests extends AbstractDispatcherTests {
 	@Test
 	void staleJobIsReleasedWithoutAThreadAndEndsClaimsAhead() {
 		step(this.dispatcher);
-		this.speed.record(1);
+		this.speed.recordHandlerDuration(1);
 		this.slots.take(1);
 		Attempt attempt = dispatch(attempt(), true);
-		assertThat(this.dispatched.untilStale()).isPresent();
+		assertThat(this.dispatched.untilWaitingJobIsStale()).isPresent();
 		NodeClock.advance(TOO_LONG);
 		this.dispatched.releaseStalePrefetchedJobs();
 		assertThat(attempt.stage().hasEnded()).isTrue();
@@ -103,7 +103,7 @@ class DispatchedJobsIntegrationTests extends AbstractDispatcherTests {
 	@Test
 	void jobThatHasASlotIsLeftToItsThread() {
 		dispatch(attempt(), false);
-		assertThat(this.dispatched.untilStale()).isEmpty();
+		assertThat(this.dispatched.untilWaitingJobIsStale()).isEmpty();
 		NodeClock.advance(TOO_LONG);
 		this.dispatched.releaseStalePrefetchedJobs();
 		assertThat(this.dispatched.inFlight()).isOne();
@@ -130,7 +130,7 @@ class DispatchedJobsIntegrationTests extends AbstractDispatcherTests {
 	void jobThatGetsNoThreadFreesItsSlot() {
 		this.slots.close();
 		dispatch(attempt(), false);
-		assertThat(this.slots.free()).isOne();
+		assertThat(this.slots.freeSlots()).isOne();
 	}
 
 	@Test

@@ -37,7 +37,7 @@ class HandlerSpeedTests {
 
 	private void record(Duration duration, int times) {
 		for (int i = 0; i < times; i++) {
-			this.speed.record(duration.toNanos());
+			this.speed.recordHandlerDuration(duration.toNanos());
 		}
 	}
 

@@ -66,9 +66,9 @@ class QueueSlotsIntegrationTests extends AbstractDispatcherTests {
 		assertThat(FrozenClock.during(() -> {
 			QueueSlots slots = slots(5);
 			List.of(dispatcher(5, slots), dispatcher(5, slots)).forEach(slots::tryAcquirePermit);
-			int shared = slots.share();
+			int shared = slots.fairSharePerJobStore();
 			NodeClock.advance(Duration.ofSeconds(1));
-			return List.of(shared, slots.share());
+			return List.of(shared, slots.fairSharePerJobStore());
 		})).containsExactly(3, 5);
 	}
 
@@ -105,11 +105,11 @@ class QueueSlotsIntegrationTests extends AbstractDispatcherTests {
 	void slotsOfJobsWhoseDatabaseHangsAreReplaced() {
 		QueueSlots slots = slots(2);
 		slots.take(2);
-		slots.replace(2);
-		assertThat(slots.free()).isEqualTo(2);
+		slots.setExtraSlotsForStuckHandlers(2);
+		assertThat(slots.freeSlots()).isEqualTo(2);
 		assertThat(slots.executor().getCorePoolSize()).isEqualTo(4);
-		slots.replace(0);
-		assertThat(slots.free()).isZero();
+		slots.setExtraSlotsForStuckHandlers(0);
+		assertThat(slots.freeSlots()).isZero();
 	}
 
 	@ParameterizedTest
@@ -158,7 +158,7 @@ class QueueSlotsIntegrationTests extends AbstractDispatcherTests {
 		slots.take(4);
 		slots.releasePermit(stores.get(0), true);
 		assertThat(slots.tryAcquirePermit(stores.get(1))).isFalse();
-		slots.replace(4);
+		slots.setExtraSlotsForStuckHandlers(4);
 		slots.release();
 		assertThat(stores).extracting(AbstractDispatcherTests::isDue).containsExactly(true, false, false);
 	}

@@ -55,7 +55,7 @@ class CrashQuarantineIntegrationTests extends AbstractPartsTests {
 	@Test
 	void longJobBlocksNoOtherJob() {
 		assertThat(hold(1, "crashes = 2")).allMatch(this::admit);
-		NodeClock.advance(CrashQuarantine.MAX_DURATION);
+		NodeClock.advance(CrashQuarantine.MAX_QUARANTINE_DURATION);
 		assertThat(hold(1, "crashes = 2")).allMatch(this::admit);
 	}
 
@@ -63,7 +63,7 @@ class CrashQuarantineIntegrationTests extends AbstractPartsTests {
 	void jobNearItsDeadlineDoesNotWait() {
 		jobs(2, "crashes = 2");
 		execute("update workhorse.job set options = options || jsonb_build_object('deadline', cast(? as text))",
-				NOW.plus(CrashQuarantine.MAX_DURATION).minusSeconds(1).toString());
+				NOW.plus(CrashQuarantine.MAX_QUARANTINE_DURATION).minusSeconds(1).toString());
 		assertThat(ownAll()).hasSize(2).allMatch(this::admit);
 	}
 

@@ -41,7 +41,7 @@ class HeartbeatIntegrationTests extends AbstractPartsTests {
 		this.heartbeat = new Heartbeat(
 				new PostgresLeases.Node(NODE, "node", Map.of("q", QueueSettings.DEFAULTS.toJson()), 1, this.handlers),
 				LEASE, leases, this.owned, this.attempts);
-		this.heartbeat.assumeSteady();
+		this.heartbeat.assumeBeatenForWholeLease();
 		this.recoverer = new LeaseRecoverer(leases, this.heartbeat, this.listeners);
 	}
 
@@ -125,15 +125,15 @@ class HeartbeatIntegrationTests extends AbstractPartsTests {
 
 	@Test
 	void nodeIsSteadyOnlyALeaseAfterAnOutage() {
-		assertThat(this.heartbeat.isSteady()).isTrue();
+		assertThat(this.heartbeat.hasBeatenForWholeLease()).isTrue();
 		NodeClock.advance(LEASE);
-		assertThat(this.heartbeat.isSteady()).isFalse();
+		assertThat(this.heartbeat.hasBeatenForWholeLease()).isFalse();
 		this.heartbeat.runOnce();
 		beatAfter(this.heartbeat.interval());
 		beatAfter(this.heartbeat.interval());
-		assertThat(this.heartbeat.isSteady()).isFalse();
+		assertThat(this.heartbeat.hasBeatenForWholeLease()).isFalse();
 		beatAfter(this.heartbeat.interval());
-		assertThat(this.heartbeat.isSteady()).isTrue();
+		assertThat(this.heartbeat.hasBeatenForWholeLease()).isTrue();
 	}
 
 	@Test
@@ -143,7 +143,7 @@ class HeartbeatIntegrationTests extends AbstractPartsTests {
 		assertThat(this.recoverer.recover(false)).isEmpty();
 		NodeClock.advance(LEASE);
 		assertThat(this.recoverer.recover(true)).isEmpty();
-		this.heartbeat.assumeSteady();
+		this.heartbeat.assumeBeatenForWholeLease();
 		assertThat(this.recoverer.recover(true)).containsExactlyInAnyOrder("q", "other");
 	}
 
@@ -187,10 +187,10 @@ class HeartbeatIntegrationTests extends AbstractPartsTests {
 			return new CompletableFuture<Void>();
 		});
 		started.start();
-		assertThat(started.isSteady()).isTrue();
+		assertThat(started.hasBeatenForWholeLease()).isTrue();
 		// fails, because it has no node to describe
 		round.get().run();
-		assertThat(started.isSteady()).isFalse();
+		assertThat(started.hasBeatenForWholeLease()).isFalse();
 	}
 
 	@Test

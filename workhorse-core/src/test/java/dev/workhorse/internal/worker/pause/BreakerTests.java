@@ -31,7 +31,7 @@ class BreakerTests {
 	@Test
 	void opensOnceAtTheThresholdAndRevokesClaimsAheadAtOnce() {
 		AtomicInteger revocations = new AtomicInteger();
-		this.breaker.onClaimsAheadRevoked(revocations::incrementAndGet);
+		this.breaker.setRevokePrefetchAction(revocations::incrementAndGet);
 		fail(1);
 		assertThat(revocations).hasValue(0);
 		assertThat(openings()).isEmpty();
@@ -56,9 +56,9 @@ class BreakerTests {
 		Phase call = new Phase(type, waits);
 		List<Phase> failed = List.of(MAIL, new Phase("mail", 5));
 		Breaker strict = new Breaker(2, true);
-		assertThat(this.breaker.showsRecovery(call, failed)).isTrue();
-		assertThat(strict.showsRecovery(call, failed)).isEqualTo(ifStrict);
-		assertThat(strict.showsRecovery(call, List.of())).isTrue();
+		assertThat(this.breaker.successShowsRecovery(call, failed)).isTrue();
+		assertThat(strict.successShowsRecovery(call, failed)).isEqualTo(ifStrict);
+		assertThat(strict.successShowsRecovery(call, List.of())).isTrue();
 	}
 
 	@Test
@@ -110,7 +110,7 @@ class BreakerTests {
 	void pollThatFindsItStillClosedChangesNothing() {
 		fail(1);
 		this.breaker.update(false, false);
-		assertThat(this.breaker.slots(1_000)).isEqualTo(1_000);
+		assertThat(this.breaker.allowedConcurrency(1_000)).isEqualTo(1_000);
 		fail(1);
 		assertThat(openings()).hasSize(1);
 	}
@@ -138,15 +138,15 @@ class BreakerTests {
 			Breaker recovering = new Breaker(2, false);
 			List<Integer> slots = new ArrayList<>();
 			openAndClose(recovering);
-			slots.add(recovering.slots(10));
+			slots.add(recovering.allowedConcurrency(10));
 			recovering.onSuccess(MAIL);
-			slots.add(recovering.slots(10));
+			slots.add(recovering.allowedConcurrency(10));
 			NodeClock.advance(Breaker.RAMP_UP_INTERVAL.multipliedBy(2));
-			slots.add(recovering.slots(10));
+			slots.add(recovering.allowedConcurrency(10));
 			recovering.update(true, false);
-			slots.add(recovering.slots(10));
+			slots.add(recovering.allowedConcurrency(10));
 			recovering.update(false, false);
-			slots.add(recovering.slots(10));
+			slots.add(recovering.allowedConcurrency(10));
 			return slots;
 		})).containsExactly(1, 2, 4, 10, 1);
 	}
@@ -155,8 +155,8 @@ class BreakerTests {
 	void higherConcurrencyAppliesAtOnceAfterTheRecovery() {
 		openAndClose(this.breaker);
 		NodeClock.advance(Breaker.RAMP_UP_INTERVAL.multipliedBy(5));
-		assertThat(this.breaker.slots(3)).isEqualTo(3);
-		assertThat(this.breaker.slots(1_000)).isEqualTo(1_000);
+		assertThat(this.breaker.allowedConcurrency(3)).isEqualTo(3);
+		assertThat(this.breaker.allowedConcurrency(1_000)).isEqualTo(1_000);
 	}
 
 	private static void openAndClose(Breaker breaker) {

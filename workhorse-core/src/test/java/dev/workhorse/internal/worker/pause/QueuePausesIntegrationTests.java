@@ -47,17 +47,17 @@ class QueuePausesIntegrationTests extends AbstractPartsTests {
 	void queueIsWokenWhenAProbeIsDue() {
 		pause("until = ?, probe_at = ?", NOW, NOW);
 		assertThat(check(true)).isEmpty();
-		assertThat(this.pauses.probesDue()).isEmpty();
+		assertThat(this.pauses.queuesDueForProbe()).isEmpty();
 		job();
 		assertThat(check(true)).containsExactly("q");
-		assertThat(this.pauses.probesDue()).containsExactly("q");
+		assertThat(this.pauses.queuesDueForProbe()).containsExactly("q");
 	}
 
 	@Test
 	void nextCheckIsForThePauseThatEndsFirst() {
 		this.pauses.pause("a", Duration.ofSeconds(9), "work", job());
 		this.pauses.pause("b", Duration.ofSeconds(5), "work", job());
-		assertThat(this.pauses.check(true, (queue) -> {
+		assertThat(this.pauses.refreshPauses(true, (queue) -> {
 		})).hasSeconds(5);
 	}
 
@@ -67,7 +67,7 @@ class QueuePausesIntegrationTests extends AbstractPartsTests {
 		this.pauses.pause("q", MINUTE, "work", job());
 		assertThat(revocations).hasValue(1);
 		IntStream.range(0, THRESHOLD).forEach((i) -> countFailure());
-		this.pauses.storeOpening("q");
+		this.pauses.storeBreakerOpening("q");
 		this.pauses.probeSucceeded("q", running(), new Phase("work", 0));
 		assertThat(revocations).hasValue(3);
 		assertThat(this.told).containsExactly("pause change", "pause change", "pause change");
@@ -76,19 +76,19 @@ class QueuePausesIntegrationTests extends AbstractPartsTests {
 	@Test
 	void pauseWithoutANextTimeNeedsNoCheck() {
 		pause("probe_at = ?", NOW);
-		assertThat(this.pauses.check(true, (queue) -> {
+		assertThat(this.pauses.refreshPauses(true, (queue) -> {
 		})).isNull();
 	}
 
 	private AtomicInteger countRevocations() {
 		AtomicInteger revocations = new AtomicInteger();
-		this.pauses.breaker("q").onClaimsAheadRevoked(revocations::incrementAndGet);
+		this.pauses.breaker("q").setRevokePrefetchAction(revocations::incrementAndGet);
 		return revocations;
 	}
 
 	private List<String> check(boolean anyStored) {
 		List<String> woken = new ArrayList<>();
-		this.pauses.check(anyStored, woken::add);
+		this.pauses.refreshPauses(anyStored, woken::add);
 		return woken;
 	}
 

@@ -50,7 +50,7 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 				this.snapshot);
 		PostgresLeases leases = new PostgresLeases(this.jdbc, LEASE);
 		Heartbeat heartbeat = new Heartbeat(null, LEASE, leases, this.owned, this.attempts);
-		heartbeat.assumeSteady();
+		heartbeat.assumeBeatenForWholeLease();
 		this.promoter = new JobPromoter(this.jdbc, Duration.ofHours(1), this.handlers.keySet(), this.dispatchers,
 				new LeaseRecoverer(leases, heartbeat, this.listeners),
 				new LinkChecker(this.jdbc, this.wakeUps::jobsReady, this.listeners), this.snapshot);
@@ -61,7 +61,7 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 		assertThat(promoteUnderAnOldSnapshot(false).progress().polled()).isTrue();
 		assertThat(this.snapshot.exists()).as("after the count").isFalse();
 		assertThat(promoteUnderAnOldSnapshot(false).progress().polled()).isFalse();
-		this.snapshot.updateDeadAttempts(0);
+		this.snapshot.updateDeadIndexEntries(0);
 		assertThat(this.promotions.promote(false).progress().polled()).isFalse();
 	}
 
@@ -71,7 +71,7 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 		assertThat(this.promotions.promote(false).queues()).isEmpty();
 		assertThat(this.promotions.promote(true).queues()).containsExactly("q");
 		assertThat(promoteUnderAnOldSnapshot(true).queues()).isEmpty();
-		this.snapshot.updateDeadAttempts(0);
+		this.snapshot.updateDeadIndexEntries(0);
 		step(this.dispatcher);
 		assertThat(this.promotions.promote(true).queues()).isEmpty();
 	}
@@ -97,7 +97,7 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 	@ValueSource(strings = { "promoted", "recovered", "resumed" })
 	void claimsGoBackForJobsThatAppearBehindTheirCursor(String cause) {
 		this.snapshot.updateDatabaseTime(NOW);
-		this.snapshot.updateDeadAttempts(100_000_000);
+		this.snapshot.updateDeadIndexEntries(100_000_000);
 		step(this.dispatcher);
 		switch (cause) {
 			case "promoted" -> job("state = 'scheduled', run_at = ?", at(-900));
@@ -108,7 +108,7 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 			}
 		}
 		this.promoter.runOnce();
-		this.snapshot.updateDeadAttempts(100_000_000);
+		this.snapshot.updateDeadIndexEntries(100_000_000);
 		step(this.dispatcher);
 		assertThat(this.dispatcher.inFlight()).isOne();
 	}
@@ -133,7 +133,7 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 	void revocationsAndSupersededJobsWakeIt() {
 		step(start(this.promoter));
 		assertThat(isDue(this.promoter)).isFalse();
-		this.promoter.onClaimsAheadRevoked();
+		this.promoter.onLimitsMayHaveChanged();
 		assertThat(isDue(this.promoter)).isTrue();
 		step(this.promoter);
 		this.promoter.onSuperseded(newId());
@@ -181,7 +181,7 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 	@Test
 	void promotionSetsTheClockFromWhichScansLookBack() {
 		this.promotions.promote(false);
-		assertThat(this.snapshot.now()).isBetween(NOW, at(3600));
+		assertThat(this.snapshot.estimatedDatabaseTime()).isBetween(NOW, at(3600));
 	}
 
 	@Test
@@ -252,7 +252,7 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 			execute("set transaction isolation level repeatable read");
 			select("select from workhorse.job");
 			return CompletableFuture.supplyAsync(() -> {
-				jobs(OldSnapshot.MIN_DEAD_ATTEMPTS, "state = 'running'");
+				jobs(OldSnapshot.DEAD_ENTRIES_TO_COUNT_AS_OLD, "state = 'running'");
 				execute("delete from workhorse.job_run");
 				return this.promotions.promote(true);
 			}).join();
@@ -262,7 +262,7 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 	}
 
 	private Promotion promoteUnderAnOldSnapshot(boolean pollIsDue) {
-		this.snapshot.updateDeadAttempts(100_000_000);
+		this.snapshot.updateDeadIndexEntries(100_000_000);
 		return this.promotions.promote(pollIsDue);
 	}
 

@@ -25,7 +25,7 @@ class LogBudgetTests {
 		assertThat(lines).isEqualTo(Math.min(topics, LogBudget.MAX_TOPICS));
 		NodeClock.advance(LogBudget.WINDOW);
 		List<String> summaries = this.budget.endWindow(false);
-		assertThat(summaries).hasSizeLessThanOrEqualTo(LogBudget.MAX_SUMMARIES + 1);
+		assertThat(summaries).hasSizeLessThanOrEqualTo(LogBudget.MAX_SUMMARY_LINES + 1);
 		long counted = summaries.stream()
 			.mapToLong((line) -> Long.parseLong(line.replaceAll(".*: | more.*", "")))
 			.sum();
@@ -45,7 +45,7 @@ class LogBudgetTests {
 	void topicsThatGoOnShareTheTotalUntilTheyHaveHadNoLineForAnHour() {
 		LogBudget letters = new LogBudget(10, LogBudget.WINDOW);
 		assertThat(linesAfter(Duration.ZERO, letters)).isEqualTo(50);
-		assertThat(linesAfter(LogBudget.WINDOW, letters)).isEqualTo(LogBudget.MAX_LINES);
+		assertThat(linesAfter(LogBudget.WINDOW, letters)).isEqualTo(LogBudget.MAX_LINES_PER_WINDOW);
 		assertThat(linesAfter(Duration.ofHours(1), letters)).isEqualTo(50);
 	}
 

@@ -34,7 +34,7 @@ class OwnedAttemptsIntegrationTests extends AbstractPartsTests {
 
 	@Test
 	void retryIsAnnouncedWithItsDelay() {
-		this.owned.recorded(AttemptResult.retried(attempt(), "{}", MINUTE, Duration.ZERO),
+		this.owned.onResultRecorded(AttemptResult.retried(attempt(), "{}", MINUTE, Duration.ZERO),
 				Ending.of(Ending.Kind.RETRIED));
 		assertThat(this.told).containsExactly("scheduled PT1M");
 	}
@@ -43,7 +43,7 @@ class OwnedAttemptsIntegrationTests extends AbstractPartsTests {
 	@CsvSource({ "failed, true", "superseded, false" })
 	void followerWakesThePromoterAndAFailureJobItsQueue(String ending, boolean ready) {
 		Attempt attempt = attempt();
-		this.owned.recorded(AttemptResult.released(attempt), new Ending(Ending.Kind.of(ending), true, false));
+		this.owned.onResultRecorded(AttemptResult.released(attempt), new Ending(Ending.Kind.of(ending), true, false));
 		assertThat(this.told).isEqualTo((ready) ? List.of("ready q", "scheduled PT0S") : List.of("scheduled PT0S"));
 	}
 
@@ -87,7 +87,7 @@ class OwnedAttemptsIntegrationTests extends AbstractPartsTests {
 		Attempt other = attempt();
 		UUID job = job();
 		this.owned.onCancelRequested(job, false);
-		this.owned.forgetOldRequests();
+		this.owned.forgetOldStopRequests();
 		Attempt asked = attempt(job);
 		assertThat(List.of(asked, other)).extracting(Attempt::isCancelled).containsExactly(true, false);
 		assertThat(this.runner.run(asked)).isFalse();
@@ -97,11 +97,11 @@ class OwnedAttemptsIntegrationTests extends AbstractPartsTests {
 	void lostLeaseIsToldOnceAndNotForASupersededOrErasedJob() {
 		Attempt lost = attempt();
 		Attempt superseded = attempt();
-		this.owned.lost(lost, Ending.Kind.LOST);
-		this.owned.lost(lost, Ending.Kind.LOST);
-		this.owned.lost(superseded, Ending.Kind.SUPERSEDED);
-		this.owned.lost(superseded, Ending.Kind.LOST);
-		this.owned.lost(attempt(), Ending.Kind.ERASED);
+		this.owned.onLeaseLost(lost, Ending.Kind.LOST);
+		this.owned.onLeaseLost(lost, Ending.Kind.LOST);
+		this.owned.onLeaseLost(superseded, Ending.Kind.SUPERSEDED);
+		this.owned.onLeaseLost(superseded, Ending.Kind.LOST);
+		this.owned.onLeaseLost(attempt(), Ending.Kind.ERASED);
 		assertThat(this.told).containsExactly("lease lost");
 		assertThat(superseded.context().isSuperseded()).isTrue();
 		assertThat(this.runner.run(lost)).isFalse();
@@ -114,19 +114,19 @@ class OwnedAttemptsIntegrationTests extends AbstractPartsTests {
 		attempt.abandon();
 		this.recorder.runOnce();
 		assertThat(this.owned.all()).isEmpty();
-		assertThat(this.owned.known()).containsExactly(attempt.lease());
+		assertThat(this.owned.ownedAndLingeringLeases()).containsExactly(attempt.lease());
 		assertThat(select("select cause from workhorse.lingering_handler").column()).containsExactly("stopped");
 		this.told.clear();
 		attempt.stage().handlerReturned();
 		this.recorder.runOnce();
-		assertThat(this.owned.known()).isEmpty();
+		assertThat(this.owned.ownedAndLingeringLeases()).isEmpty();
 		assertThat(this.database.count("lingering_handler")).isZero();
 		assertThat(this.told).containsExactly("ready q");
 	}
 
 	@Test
 	void handlerThatNeverCountedFreesNothing() {
-		this.owned.lost(attempt(), Ending.Kind.SUPERSEDED);
+		this.owned.onLeaseLost(attempt(), Ending.Kind.SUPERSEDED);
 		this.recorder.runOnce();
 		assertThat(this.told).isEmpty();
 	}
@@ -176,14 +176,14 @@ class OwnedAttemptsIntegrationTests extends AbstractPartsTests {
 		this.owned.onSuperseded(superseded.jobId());
 		this.owned.onErased(erased.jobId());
 		assertThat(this.owned.all()).isEmpty();
-		assertThat(this.owned.known()).contains(superseded.lease());
+		assertThat(this.owned.ownedAndLingeringLeases()).contains(superseded.lease());
 		assertThat(List.of(superseded, erased))
 			.extracting((each) -> each.context().isSuperseded(), Attempt::isCancelled, Attempt::isLostOrCutShort)
 			.containsExactly(tuple(true, false, true), tuple(false, true, true));
 	}
 
 	private void record(Attempt attempt, String ending) {
-		this.owned.recorded(AttemptResult.released(attempt), Ending.of(Ending.Kind.of(ending)));
+		this.owned.onResultRecorded(AttemptResult.released(attempt), Ending.of(Ending.Kind.of(ending)));
 	}
 
 }

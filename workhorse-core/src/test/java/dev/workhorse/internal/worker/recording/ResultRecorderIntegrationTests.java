@@ -69,10 +69,10 @@ class ResultRecorderIntegrationTests extends AbstractPartsTests {
 	void claimsStopWhileTooManyResultsWait() {
 		AttemptResult result = AttemptResult.released(attempt());
 		Collections.nCopies(1_999, result).forEach(this.recorder::record);
-		assertThat(this.recorder.isSaturated()).isFalse();
+		assertThat(this.recorder.isBacklogTooLarge()).isFalse();
 		this.recorder.record(result);
-		assertThat(this.recorder.isSaturated()).isTrue();
-		assertThat(this.recorder.isFull()).isFalse();
+		assertThat(this.recorder.isBacklogTooLarge()).isTrue();
+		assertThat(this.recorder.isByteLimitReached()).isFalse();
 	}
 
 	@Test
@@ -82,9 +82,9 @@ class ResultRecorderIntegrationTests extends AbstractPartsTests {
 		this.recorder.record(result);
 		this.recorder.runOnce();
 		Collections.nCopies(99, result).forEach(this.recorder::record);
-		assertThat(this.recorder.isSaturated()).isFalse();
+		assertThat(this.recorder.isBacklogTooLarge()).isFalse();
 		this.recorder.record(result);
-		assertThat(this.recorder.isSaturated()).isTrue();
+		assertThat(this.recorder.isBacklogTooLarge()).isTrue();
 	}
 
 	@Test
@@ -188,7 +188,7 @@ class ResultRecorderIntegrationTests extends AbstractPartsTests {
 		this.recorder.runOnce();
 		AttemptResult result = AttemptResult.released(attempt());
 		Collections.nCopies(1_999, result).forEach(this.recorder::record);
-		assertThat(this.recorder.isSaturated()).isFalse();
+		assertThat(this.recorder.isBacklogTooLarge()).isFalse();
 	}
 
 	@ParameterizedTest

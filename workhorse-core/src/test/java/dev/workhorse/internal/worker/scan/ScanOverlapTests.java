@@ -45,7 +45,7 @@ class ScanOverlapTests {
 	@CsvSource({ "0, false, PT0S", "2000, true, PT0.1S", "100000000, true, PT1M" })
 	void fullScansGetRarerWithDeadAttemptsUpToAMinute(long deadAttempts, boolean exists, Duration interval) {
 		OldSnapshot counted = new OldSnapshot();
-		counted.updateDeadAttempts(deadAttempts);
+		counted.updateDeadIndexEntries(deadAttempts);
 		assertThat(counted).extracting(OldSnapshot::exists, OldSnapshot::fullScanInterval)
 			.containsExactly(exists, interval);
 	}
@@ -68,7 +68,7 @@ class ScanOverlapTests {
 	void fullScanCountsAsALongOverlap() {
 		assertBegins(Duration.ofSeconds(-10).plusMillis(500), (overlap) -> {
 			NodeClock.advance(Duration.ofMillis(500));
-			overlap.moveBack(ScanOverlap.START);
+			overlap.rewindNextScanTo(ScanOverlap.START);
 			overlap.begin(Duration.ZERO);
 			NodeClock.advance(Duration.ofSeconds(1));
 		});
@@ -90,15 +90,15 @@ class ScanOverlapTests {
 	@Test
 	void scanBeginsAtTheEarliestRowThatIsKnown() {
 		assertBegins(Duration.ofSeconds(-99), (overlap) -> {
-			overlap.moveBack(NOW.minusSeconds(99));
-			overlap.moveBack(NOW.minusSeconds(50));
+			overlap.rewindNextScanTo(NOW.minusSeconds(99));
+			overlap.rewindNextScanTo(NOW.minusSeconds(50));
 		});
 	}
 
 	@Test
 	void scanAfterAFailedOneBeginsAsEarly() {
 		ScanOverlap overlap = swept();
-		overlap.moveBack(NOW.minusSeconds(99));
+		overlap.rewindNextScanTo(NOW.minusSeconds(99));
 		assertThatIllegalStateException().isThrownBy(() -> overlap.scan((since) -> {
 			throw new IllegalStateException();
 		}));
@@ -107,8 +107,8 @@ class ScanOverlapTests {
 
 	@Test
 	void timesBefore1970StandForTheStart() {
-		assertThat(ScanOverlap.text(Instant.EPOCH.minusMillis(1))).isEqualTo("-infinity");
-		assertThat(ScanOverlap.text(Instant.EPOCH)).isEqualTo("1970-01-01T00:00:00Z");
+		assertThat(ScanOverlap.toSqlTimestamp(Instant.EPOCH.minusMillis(1))).isEqualTo("-infinity");
+		assertThat(ScanOverlap.toSqlTimestamp(Instant.EPOCH)).isEqualTo("1970-01-01T00:00:00Z");
 	}
 
 	private void assertBegins(Duration fromNow, Consumer<ScanOverlap> afterAFullScan) {
@@ -122,7 +122,7 @@ class ScanOverlapTests {
 
 	private ScanOverlap swept() {
 		this.snapshot = new OldSnapshot();
-		this.snapshot.updateDeadAttempts(100_000_000);
+		this.snapshot.updateDeadIndexEntries(100_000_000);
 		this.snapshot.updateDatabaseTime(NOW);
 		ScanOverlap overlap = new ScanOverlap(this.snapshot);
 		assertThat(overlap.begin(Duration.ZERO)).isEqualTo(ScanOverlap.START);

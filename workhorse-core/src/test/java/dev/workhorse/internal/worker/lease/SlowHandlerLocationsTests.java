@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class LongCallsTests {
+class SlowHandlerLocationsTests {
 
 	private static final String CALL = CurrentCall.class.getName();
 
@@ -31,7 +31,7 @@ class LongCallsTests {
 	}
 
 	private static String place(String... classes) {
-		return LongCalls.place(Arrays.stream(classes)
+		return SlowHandlerLocations.codeLocation(Arrays.stream(classes)
 			.map((name) -> new StackTraceElement(name, "run", null, 7))
 			.toArray(StackTraceElement[]::new));
 	}

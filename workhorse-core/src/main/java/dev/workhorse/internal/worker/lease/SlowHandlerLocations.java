@@ -21,20 +21,20 @@ import org.jspecify.annotations.Nullable;
  * any node can show it to operators. Such a location consists only of class names, method
  * names and line numbers, and is only displayed.
  */
-final class LongCalls {
+final class SlowHandlerLocations {
 
 	/** A handler is reported as slow once it has run this long. */
 	static final Duration REPORT_AFTER = Duration.ofSeconds(30);
 
 	/** The number of stacks is limited, because reading one pauses its thread. */
-	private static final int MAX_STACKS = 50;
+	private static final int MAX_STACK_TRACES_TO_READ = 50;
 
 	private static final int MAX_FRAME_LENGTH = 200;
 
 	private static final List<String> FRAMEWORK_PACKAGES = List.of("java.", "jdk.", "sun.", "kotlin.",
 			"org.springframework.", "dev.workhorse.");
 
-	private LongCalls() {
+	private SlowHandlerLocations() {
 	}
 
 	/**
@@ -43,16 +43,16 @@ final class LongCalls {
 	 * others.
 	 * @return the counts as JSON text, {@code null} for no attempts
 	 */
-	static @Nullable String json(List<Attempt> attempts) {
+	static @Nullable String countByLocationAsJson(List<Attempt> attempts) {
 		if (attempts.isEmpty()) {
 			return null;
 		}
 		IdentityHashMap<List<Attempt>, String> places = new IdentityHashMap<>();
-		Map<Group, List<Attempt>> groups = new LinkedHashMap<>();
+		Map<CallGroupKey, List<Attempt>> groups = new LinkedHashMap<>();
 		for (Attempt attempt : oldestFirst(attempts)) {
 			String place = places.computeIfAbsent(attempt.thread().attemptsInHandlerCall(),
-					(call) -> (places.size() < MAX_STACKS) ? place(attempt.thread().stack()) : "");
-			groups.computeIfAbsent(new Group(attempt.queue(), attempt.type(), place), (group) -> new ArrayList<>())
+					(call) -> (places.size() < MAX_STACK_TRACES_TO_READ) ? codeLocation(attempt.thread().stack()) : "");
+			groups.computeIfAbsent(new CallGroupKey(attempt.queue(), attempt.type(), place), (group) -> new ArrayList<>())
 				.add(attempt);
 		}
 		ArrayNode json = JsonNodeFactory.instance.arrayNode();
@@ -78,7 +78,7 @@ final class LongCalls {
 	 * Name the innermost line in the handler's own packages, and the innermost method of
 	 * the JDK's API, which shows whether the handler waits for a socket or a lock.
 	 */
-	static String place(StackTraceElement[] stack) {
+	static String codeLocation(StackTraceElement[] stack) {
 		List<StackTraceElement> frames = Arrays.stream(stack)
 			.takeWhile((frame) -> !frame.getClassName().equals(CurrentCall.class.getName()))
 			.toList();
@@ -117,7 +117,7 @@ final class LongCalls {
 		return PrintableText.of(text.substring(0, Math.min(text.length(), MAX_FRAME_LENGTH)));
 	}
 
-	private record Group(String queue, String type, String place) {
+	private record CallGroupKey(String queue, String type, String place) {
 	}
 
 }

@@ -8,12 +8,12 @@ import dev.workhorse.internal.worker.scan.OldSnapshot;
 
 /**
  * Scans all concurrency keys of a queue that have ready jobs, one portion (slice) with
- * each claim. After {@link #request()}, the slices are read in quick succession.
+ * each claim. After {@link #requestScanOfAllKeys()}, the slices are read in quick succession.
  * Otherwise, about one slice is read each second. While a long transaction holds back
  * vacuum, only requested scans run, and one is requested whenever a claim is due to read
  * the queue from its start.
  */
-final class KeyScans {
+final class ConcurrencyKeyScanCursor {
 
 	/**
 	 * How many concurrency keys one claim reads. This determines how soon the scan finds
@@ -31,24 +31,24 @@ final class KeyScans {
 	 * The min time between two portions of the background scan of keys. It is less than
 	 * the usual poll interval, so that the claim after each poll reads a portion.
 	 */
-	private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(500);
+	private static final Duration MIN_SLICE_INTERVAL = Duration.ofMillis(500);
 
 	/**
 	 * The max time between two portions of the background scan of keys. It is more than
 	 * the usual poll interval, so that an extra claim is rarely needed just to continue
 	 * the scan.
 	 */
-	private static final Duration LONGEST_INTERVAL = Duration.ofMillis(1_100);
+	private static final Duration MAX_SLICE_INTERVAL = Duration.ofMillis(1_100);
 
 	private final OldSnapshot snapshot;
 
-	private int afterRank = Short.MIN_VALUE;
+	private int cursorRank = Short.MIN_VALUE;
 
-	private String afterKey = RoundRobinCursor.BEFORE_ALL_KEYS;
+	private String cursorKey = RoundRobinCursor.BEFORE_ALL_KEYS;
 
 	/**
 	 * How many more times the scan must reach the last concurrency key, so that every key
-	 * has been read since the latest {@link #request()}.
+	 * has been read since the latest {@link #requestScanOfAllKeys()}.
 	 */
 	private int remainingPasses;
 
@@ -58,7 +58,7 @@ final class KeyScans {
 
 	private boolean claimReadsSlice;
 
-	KeyScans(OldSnapshot snapshot) {
+	ConcurrencyKeyScanCursor(OldSnapshot snapshot) {
 		this.snapshot = snapshot;
 	}
 
@@ -67,27 +67,27 @@ final class KeyScans {
 	 * instead of restarting, or frequent requests would keep it from ever reaching the
 	 * last keys.
 	 */
-	void request() {
+	void requestScanOfAllKeys() {
 		this.remainingPasses = (isAtStart()) ? 1 : 2;
 	}
 
 	void reset() {
-		this.afterRank = Short.MIN_VALUE;
-		this.afterKey = RoundRobinCursor.BEFORE_ALL_KEYS;
+		this.cursorRank = Short.MIN_VALUE;
+		this.cursorKey = RoundRobinCursor.BEFORE_ALL_KEYS;
 		this.remainingPasses = 0;
 		this.lastSliceSize = 0;
 	}
 
 	private boolean isAtStart() {
-		return this.afterRank == Short.MIN_VALUE;
+		return this.cursorRank == Short.MIN_VALUE;
 	}
 
-	void begin(ObjectNode search) {
-		this.claimReadsSlice = (this.remainingPasses > 0) ? untilNext().isZero()
-				: !this.snapshot.exists() && remainingOf(SHORTEST_INTERVAL).isZero();
+	void addSliceParameters(ObjectNode search) {
+		this.claimReadsSlice = (this.remainingPasses > 0) ? untilNextSlice().isZero()
+				: !this.snapshot.exists() && remainingOf(MIN_SLICE_INTERVAL).isZero();
 		search.put("slice", (this.claimReadsSlice) ? KEYS_PER_SLICE : 0)
-			.put("after_rank", this.afterRank)
-			.put("after_key", this.afterKey);
+			.put("after_rank", this.cursorRank)
+			.put("after_key", this.cursorKey);
 	}
 
 	/**
@@ -95,7 +95,7 @@ final class KeyScans {
 	 * has just read.
 	 * @return whether this one slice covered all keys
 	 */
-	boolean end(Slice slice) {
+	boolean advancePastSlice(Slice slice) {
 		if (!this.claimReadsSlice) {
 			return false;
 		}
@@ -103,13 +103,13 @@ final class KeyScans {
 		this.lastSliceAt = NodeClock.nanos();
 		this.lastSliceSize = slice.size();
 		if (slice.size() < KEYS_PER_SLICE) {
-			this.afterRank = Short.MIN_VALUE;
-			this.afterKey = RoundRobinCursor.BEFORE_ALL_KEYS;
+			this.cursorRank = Short.MIN_VALUE;
+			this.cursorKey = RoundRobinCursor.BEFORE_ALL_KEYS;
 			this.remainingPasses = Math.max(0, this.remainingPasses - 1);
 		}
 		else {
-			this.afterRank = slice.lastRank();
-			this.afterKey = slice.lastKey();
+			this.cursorRank = slice.lastRank();
+			this.cursorKey = slice.lastKey();
 		}
 		return whole;
 	}
@@ -118,11 +118,11 @@ final class KeyScans {
 	 * How long until the next claim is needed to continue the scan. Each claim reads one
 	 * portion (slice) of the concurrency keys.
 	 */
-	Duration untilNext() {
+	Duration untilNextSlice() {
 		if (this.remainingPasses > 0) {
 			return remainingOf(PAUSE_PER_KEY.multipliedBy(this.lastSliceSize));
 		}
-		return (this.snapshot.exists()) ? SlotClaim.UNTIL_WOKEN : remainingOf(LONGEST_INTERVAL);
+		return (this.snapshot.exists()) ? SlotClaim.UNTIL_WOKEN : remainingOf(MAX_SLICE_INTERVAL);
 	}
 
 	private Duration remainingOf(Duration interval) {

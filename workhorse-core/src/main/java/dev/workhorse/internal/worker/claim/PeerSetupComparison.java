@@ -11,7 +11,7 @@ import dev.workhorse.internal.loop.NodeClock;
  * elsewhere either, so the other nodes need no notification. Used by the dispatcher's
  * thread only.
  */
-final class Peers {
+final class PeerSetupComparison {
 
 	/**
 	 * How long the result of comparing this node with the other nodes is cached. A node
@@ -20,23 +20,23 @@ final class Peers {
 	 */
 	private static final long CACHE_NANOS = Duration.ofSeconds(1).toNanos();
 
-	private final BooleanSupplier query;
+	private final BooleanSupplier otherNodesDifferQuery;
 
 	private long lastQueriedAt = NodeClock.nanos() - CACHE_NANOS;
 
-	private boolean differ;
+	private boolean otherNodesDiffer;
 
-	Peers(BooleanSupplier query) {
-		this.query = query;
+	PeerSetupComparison(BooleanSupplier query) {
+		this.otherNodesDifferQuery = query;
 	}
 
-	boolean differ() {
+	boolean otherNodesDiffer() {
 		long now = NodeClock.nanos();
 		if (now - this.lastQueriedAt >= CACHE_NANOS) {
-			this.differ = this.query.getAsBoolean();
+			this.otherNodesDiffer = this.otherNodesDifferQuery.getAsBoolean();
 			this.lastQueriedAt = now;
 		}
-		return this.differ;
+		return this.otherNodesDiffer;
 	}
 
 }

@@ -16,14 +16,14 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * transaction holds back vacuum. The count stays exact, because a job that runs now
  * either ran at the last count or was claimed after it.
  */
-final class RunningJobs {
+final class RunningJobsScanStart {
 
 	/**
 	 * How much further back than strictly needed the next count of running jobs looks.
 	 * This covers claims by nodes that take the queue's advisory lock late, or not at
 	 * all.
 	 */
-	private static final Duration MARGIN = Duration.ofSeconds(1);
+	private static final Duration LOOKBACK_MARGIN = Duration.ofSeconds(1);
 
 	private final OldSnapshot snapshot;
 
@@ -33,16 +33,16 @@ final class RunningJobs {
 
 	private long claimSentAt;
 
-	RunningJobs(OldSnapshot snapshot) {
+	RunningJobsScanStart(OldSnapshot snapshot) {
 		this.snapshot = snapshot;
 	}
 
-	void begin(MapSqlParameterSource values) {
+	void addCountParameters(MapSqlParameterSource values) {
 		this.claimSentAt = NodeClock.nanos();
 		values
 			.addValue("running_since",
-					ScanOverlap.text((this.snapshot.exists()) ? this.earliestRunningStart : ScanOverlap.START))
-			.addValue("counted_ms_ago", MARGIN.plusNanos(this.claimSentAt - this.countedAt).toMillis());
+					ScanOverlap.toSqlTimestamp((this.snapshot.exists()) ? this.earliestRunningStart : ScanOverlap.START))
+			.addValue("counted_ms_ago", LOOKBACK_MARGIN.plusNanos(this.claimSentAt - this.countedAt).toMillis());
 	}
 
 	/**
@@ -51,9 +51,9 @@ final class RunningJobs {
 	 * @param earliestStart the earliest start of the running jobs that the claim counted,
 	 * {@code null} if it did not count
 	 */
-	void end(@Nullable Instant earliestStart) {
+	void rememberEarliestStart(@Nullable Instant earliestStart) {
 		if (earliestStart != null) {
-			this.earliestRunningStart = earliestStart.minus(MARGIN);
+			this.earliestRunningStart = earliestStart.minus(LOOKBACK_MARGIN);
 			this.countedAt = this.claimSentAt;
 		}
 	}

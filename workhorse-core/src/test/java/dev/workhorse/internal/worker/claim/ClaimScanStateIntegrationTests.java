@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
  * snapshot, and still keeps limits, order, priorities and the round robin of keys.
  */
 @Tag(Kind.EXHAUSTIVE)
-class ShortcutsIntegrationTests extends AbstractPartsTests {
+class ClaimScanStateIntegrationTests extends AbstractPartsTests {
 
 	private static final QueueSettings ONE_PER_KEY = QueueSettings.DEFAULTS.withKeyLimits(new Limits(1, null));
 
@@ -46,7 +46,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 
 	private OldSnapshot snapshot;
 
-	private Shortcuts shortcuts;
+	private ClaimScanState shortcuts;
 
 	private LimitedClaims limited;
 
@@ -83,9 +83,9 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 		UUID old = job(key + ", " + OLD);
 		execute("update workhorse.job_run set concurrency_key = concurrency_key || job_id");
 		assertThat(claimed(5)).isEmpty();
-		this.shortcuts.expect(ScanHint.ofNewJobs(Duration.ofSeconds(5)));
+		this.shortcuts.applyScanHint(ScanHint.ofNewJobs(Duration.ofSeconds(5)));
 		assertThat(claimed(5)).containsExactly(late);
-		this.shortcuts.expect(ScanHint.WHOLE_QUEUE);
+		this.shortcuts.applyScanHint(ScanHint.WHOLE_QUEUE);
 		assertThat(claim(5).untilNext()).isBetween(EARLY_FULL_SCAN.minusMillis(1), EARLY_FULL_SCAN);
 		pass(EARLY_FULL_SCAN);
 		assertThat(claimed(5)).containsExactly(old);
@@ -102,7 +102,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 	@Test
 	void openKeysAreServedRoundRobinUntilTheirBacklogIsDone() {
 		Stream.of("a", "a", "a", "b", "b", "c").forEach((key) -> job("concurrency_key = ?, " + OLD, key));
-		this.snapshot.updateDeadAttempts(100_000_000);
+		this.snapshot.updateDeadIndexEntries(100_000_000);
 		limit(QueueSettings.DEFAULTS.withKeyLimits(new Limits(9, null)));
 		List<String> keys = new ArrayList<>();
 		for (int i = 0; i < 6; i++) {
@@ -126,7 +126,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 		UUID next = job("concurrency_key = 'a', " + OLD);
 		underAnOldSnapshot(ONE_PER_KEY);
 		execute("delete from workhorse.job_run where job_id = ?", first);
-		this.limited.onFreed("a");
+		this.limited.onKeyFreed("a");
 		switch (when) {
 			case "after a pause" -> {
 				pause("source = 'operator'");
@@ -146,7 +146,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 		UUID ended = finished("succeeded");
 		setJob(ended, "concurrency_key = 'a'");
 		UUID next = job("concurrency_key = 'a', " + OLD);
-		this.shortcuts.expect(ScanHint.afterJobEnded(ended).mergeWith(ScanHint.afterJobEnded(newId())));
+		this.shortcuts.applyScanHint(ScanHint.afterJobEnded(ended).mergeWith(ScanHint.afterJobEnded(newId())));
 		pause("source = 'operator'");
 		claim(5);
 		execute("delete from workhorse.queue_control");
@@ -156,14 +156,14 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 	@Test
 	void predecessorsThatPileUpAreReplacedByAFullScan() {
 		underAnOldSnapshot(ONE_PER_KEY);
-		IntStream.range(0, 201).forEach((i) -> this.shortcuts.expect(ScanHint.afterJobEnded(newId())));
+		IntStream.range(0, 201).forEach((i) -> this.shortcuts.applyScanHint(ScanHint.afterJobEnded(newId())));
 		assertThat(claim(5).untilNext()).isLessThanOrEqualTo(EARLY_FULL_SCAN);
 	}
 
 	@Test
 	void moreFreedKeysThanOneClaimTakesAreAllTried() {
 		underAnOldSnapshot(ONE_PER_KEY);
-		IntStream.range(0, 150).forEach((key) -> this.limited.onFreed("key-" + key));
+		IntStream.range(0, 150).forEach((key) -> this.limited.onKeyFreed("key-" + key));
 		assertThat(claim(5).untilNext()).isEqualTo(PAUSE);
 		assertThat(claim(5).untilNext()).isGreaterThan(EARLY_FULL_SCAN);
 	}
@@ -183,7 +183,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 	void openKeyThatIsBusyIsTriedAgainSoon() {
 		underAnOldSnapshot(ONE_PER_KEY);
 		UUID job = job("concurrency_key = 'a', " + OLD);
-		this.limited.onFreed("a");
+		this.limited.onKeyFreed("a");
 		assertThat(whileLocked("select workhorse.try_lock_key('q', 'a')", () -> claim(5)))
 			.isEqualTo(new SlotClaim(List.of(), PAUSE));
 		assertThat(claimed(5)).containsExactly(job);
@@ -241,7 +241,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 
 	@Test
 	void jobsWithoutAKeyAreAllClaimedAmongThoseWithOne() {
-		this.snapshot.updateDeadAttempts(100_000_000);
+		this.snapshot.updateDeadIndexEntries(100_000_000);
 		limit(ONE_PER_KEY);
 		jobs(20, OLD);
 		jobs(20, "concurrency_key = job_id, " + OLD);
@@ -298,11 +298,11 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 
 	@Test
 	void amongManyBlockedKeysNewAndFreedOnesStartWithTheNextClaim() {
-		amongBlockedKeys(KeyScans.KEYS_PER_SLICE + 100);
+		amongBlockedKeys(ConcurrencyKeyScanCursor.KEYS_PER_SLICE + 100);
 		UUID recent = job("concurrency_key = 'z', run_at = workhorse.clock()");
 		UUID freed = job("concurrency_key = 'y', " + OLD);
 		UUID unnoticed = job("concurrency_key = 'x', " + OLD);
-		this.limited.onFreed("y");
+		this.limited.onKeyFreed("y");
 		assertThat(claimed(5)).containsExactly(freed, recent);
 		List<UUID> later = new ArrayList<>();
 		for (int slice = 0; slice < 2; slice++) {
@@ -316,11 +316,11 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 
 	@Test
 	void hintOfAnyAgeCausesAQuickKeyScanThatAlsoReadsTheKeysBehindTheLastSlice() {
-		amongBlockedKeys(KeyScans.KEYS_PER_SLICE + 100);
+		amongBlockedKeys(ConcurrencyKeyScanCursor.KEYS_PER_SLICE + 100);
 		pass(Duration.ofSeconds(1));
 		claim(5);
 		UUID behind = job("concurrency_key = '0', " + OLD);
-		this.shortcuts.expect(ScanHint.WHOLE_QUEUE);
+		this.shortcuts.applyScanHint(ScanHint.WHOLE_QUEUE);
 		List<UUID> found = new ArrayList<>();
 		assertThat(settle(found)).isLessThan(Duration.ofMillis(600));
 		assertThat(found).containsExactly(behind);
@@ -348,7 +348,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 	}
 
 	private void underAnOldSnapshot(QueueSettings settings) {
-		this.snapshot.updateDeadAttempts(100_000_000);
+		this.snapshot.updateDeadIndexEntries(100_000_000);
 		limit(settings);
 		assertThat(claimed(5)).isEmpty();
 		assertThat(claimed(5)).isEmpty();
@@ -385,7 +385,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 	}
 
 	private void limit(QueueSettings settings) {
-		this.shortcuts = new Shortcuts(TYPES, this.snapshot);
+		this.shortcuts = new ClaimScanState(TYPES, this.snapshot);
 		this.limited = new LimitedClaims(this.claims, settings, this.shortcuts);
 	}
 
