@@ -191,7 +191,8 @@ public final class PayloadType {
 		// inherited ttl is applied later as a default, which is ignored when repeated
 		// requests are compared. Earlier releases ignored an inherited ttl, so
 		// including it would turn repeats of their requests into conflicts.
-		return (this.ttl != null && this.nearestAnnotatedTypes.contains(this.type)) ? idempotency.ttl(this.ttl) : idempotency;
+		return (this.ttl != null && this.nearestAnnotatedTypes.contains(this.type)) ? idempotency.ttl(this.ttl)
+				: idempotency;
 	}
 
 	/**

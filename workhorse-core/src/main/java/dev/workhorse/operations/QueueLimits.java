@@ -78,7 +78,8 @@ public final class QueueLimits {
 	 */
 	public QueueLimits withRate(int starts, Duration period) {
 		QueueLimits copy = orElse(this);
-		copy.rate = new Rate(requireInRange("rateLimit", starts, MAX_STARTS_PER_PERIOD), Bounds.window("ratePeriod", period));
+		copy.rate = new Rate(requireInRange("rateLimit", starts, MAX_STARTS_PER_PERIOD),
+				Bounds.window("ratePeriod", period));
 		return copy;
 	}
 

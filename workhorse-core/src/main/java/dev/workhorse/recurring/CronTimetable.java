@@ -95,8 +95,8 @@ final class CronTimetable implements Timetable {
 	private static boolean hasWrappingRange(int index, String field) {
 		return RANGE.matcher(field)
 			.results()
-			.anyMatch(
-					(range) -> !isValidField(index, range.group()) && isValidField(index, range.group(2) + "-" + range.group(1)));
+			.anyMatch((range) -> !isValidField(index, range.group())
+					&& isValidField(index, range.group(2) + "-" + range.group(1)));
 	}
 
 	private static String[] fields(String expression) {

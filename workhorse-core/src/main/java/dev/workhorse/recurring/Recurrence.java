@@ -118,7 +118,8 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	}
 
 	private Recurrence with(Lifetime lifetime) {
-		return new Recurrence(given(), this.timetable, lifetime, this.zone, this.allowsOverlappingRuns, this.catchesUpMissedRuns, this.store);
+		return new Recurrence(given(), this.timetable, lifetime, this.zone, this.allowsOverlappingRuns,
+				this.catchesUpMissedRuns, this.store);
 	}
 
 	/**
@@ -143,7 +144,8 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	 * @return a copy with the zone
 	 */
 	public Recurrence zone(ZoneId zone) {
-		return new Recurrence(given(), this.timetable, this.lifetime, zone, this.allowsOverlappingRuns, this.catchesUpMissedRuns, this.store);
+		return new Recurrence(given(), this.timetable, this.lifetime, zone, this.allowsOverlappingRuns,
+				this.catchesUpMissedRuns, this.store);
 	}
 
 	/**
@@ -158,7 +160,8 @@ public final class Recurrence extends JobOptions<Recurrence> {
 			throw new InvalidRequestException("overlap",
 					"false with 'fixedDelay', which waits for the end of each run; use 'every' instead", "true");
 		}
-		return new Recurrence(given(), this.timetable, this.lifetime, this.zone, overlap, this.catchesUpMissedRuns, this.store);
+		return new Recurrence(given(), this.timetable, this.lifetime, this.zone, overlap, this.catchesUpMissedRuns,
+				this.store);
 	}
 
 	/**
@@ -172,7 +175,8 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	 * @return a changed copy
 	 */
 	public Recurrence catchUp(boolean catchUp) {
-		return new Recurrence(given(), this.timetable, this.lifetime, this.zone, this.allowsOverlappingRuns, catchUp, this.store);
+		return new Recurrence(given(), this.timetable, this.lifetime, this.zone, this.allowsOverlappingRuns, catchUp,
+				this.store);
 	}
 
 	/**
@@ -182,7 +186,8 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	 */
 	public Recurrence store(String store) {
 		Bounds.name("store", store);
-		return new Recurrence(given(), this.timetable, this.lifetime, this.zone, this.allowsOverlappingRuns, this.catchesUpMissedRuns, store);
+		return new Recurrence(given(), this.timetable, this.lifetime, this.zone, this.allowsOverlappingRuns,
+				this.catchesUpMissedRuns, store);
 	}
 
 	/**
@@ -198,7 +203,8 @@ public final class Recurrence extends JobOptions<Recurrence> {
 		if (given.fields().contains(JobField.DEADLINE)) {
 			throw new InvalidRequestException("deadline", "left out of a recurring job; use executionTimeout", "set");
 		}
-		return new Recurrence(given, this.timetable, this.lifetime, this.zone, this.allowsOverlappingRuns, this.catchesUpMissedRuns, this.store);
+		return new Recurrence(given, this.timetable, this.lifetime, this.zone, this.allowsOverlappingRuns,
+				this.catchesUpMissedRuns, this.store);
 	}
 
 	/**

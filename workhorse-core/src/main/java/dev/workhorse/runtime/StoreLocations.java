@@ -81,9 +81,8 @@ final class StoreLocations {
 
 		void checkAgainst(SchemaReservation earlier) {
 			if (this.database.equals(earlier.database) || hasCurrentDatabaseOf(earlier)) {
-				throw new JobStoreException(
-						StoreListing.sameLocationMessage(earlier.store.declaration, this.store.declaration, this.schema),
-						null);
+				throw new JobStoreException(StoreListing.sameLocationMessage(earlier.store.declaration,
+						this.store.declaration, this.schema), null);
 			}
 		}
 

@@ -60,7 +60,9 @@ final class StoreStartupWait {
 		while (!starting.isEmpty() && !Thread.currentThread().isInterrupted()) {
 			starting.get(0).awaitFirstStartAttempt(System.nanoTime() + POLL_INTERVAL.toNanos());
 			starting.removeIf((store) -> store.awaitFirstStartAttempt(System.nanoTime()));
-			starting.stream().filter(ServedStore::isUpgrading).forEach((store) -> this.upgradingDatabases.add(store.database));
+			starting.stream()
+				.filter(ServedStore::isUpgrading)
+				.forEach((store) -> this.upgradingDatabases.add(store.database));
 			if (NodeClock.nanos() - reviewedAt >= START_TIMEOUT.toNanos()) {
 				starting.stream()
 					.map((store) -> store.database)

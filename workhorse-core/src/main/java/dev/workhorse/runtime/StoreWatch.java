@@ -39,7 +39,8 @@ final class StoreWatch extends Loop {
 		Map<String, Integer> stuck = new HashMap<>();
 		for (ServedStore store : this.registry.all()) {
 			store.runtime.markActiveIfPollingNeeded();
-			store.runtime.stuckHandlersByQueue().forEach((queue, handlers) -> stuck.merge(queue, handlers, Integer::sum));
+			store.runtime.stuckHandlersByQueue()
+				.forEach((queue, handlers) -> stuck.merge(queue, handlers, Integer::sum));
 		}
 		this.node.setExtraSlotsByQueue(stuck);
 		return INTERVAL;

@@ -205,8 +205,8 @@ public final class Workhorse {
 			if (this.node == null) {
 				logger.info("Starting Workhorse {} with schema version {}", Release.VERSION, JobSchema.VERSION);
 				this.handlers = this.allHandlers.get();
-				NodeWorker started = new NodeWorker(this.workerSettingsForHandlers.apply(this.handlers.values()), this.handlers,
-						timer.get());
+				NodeWorker started = new NodeWorker(this.workerSettingsForHandlers.apply(this.handlers.values()),
+						this.handlers, timer.get());
 				this.stores.start(started);
 				this.node = started;
 			}

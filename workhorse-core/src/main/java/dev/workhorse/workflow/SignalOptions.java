@@ -21,7 +21,8 @@ public final class SignalOptions {
 
 	private final boolean refuseIfUnreadable;
 
-	private SignalOptions(@Nullable EnqueueKey key, @Nullable Audit audit, boolean discardIfUnreadable, boolean refuseIfUnreadable) {
+	private SignalOptions(@Nullable EnqueueKey key, @Nullable Audit audit, boolean discardIfUnreadable,
+			boolean refuseIfUnreadable) {
 		this.key = key;
 		this.audit = audit;
 		this.discardIfUnreadable = discardIfUnreadable;

@@ -81,7 +81,8 @@ public final class ListBoundsJvm {
 	private void groups() {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> this.client.workflows().enqueueGroup(CALLBACK, rows(100_000, 650)))
-			.withMessageContaining("at most %,d bytes of payloads on this heap".formatted(HeapShare.MAX_GROUP_HEAP_BYTES));
+			.withMessageContaining(
+					"at most %,d bytes of payloads on this heap".formatted(HeapShare.MAX_GROUP_HEAP_BYTES));
 		UUID fitting = this.client.workflows().enqueueGroup(CALLBACK, rows(1_000, 40_000)).jobId();
 		assertThat(this.client.workflows().progress(fitting).total()).isEqualTo(1_000);
 	}

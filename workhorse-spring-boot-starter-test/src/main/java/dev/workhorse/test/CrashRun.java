@@ -27,8 +27,8 @@ final class CrashRun extends CrashHook {
 
 	/**
 	 * Create one execution of a crash test.
-	 * @param crashCondition receives the crash points passed so far, and returns whether to
-	 * kill the handler at the latest of them
+	 * @param crashCondition receives the crash points passed so far, and returns whether
+	 * to kill the handler at the latest of them
 	 */
 	CrashRun(Class<?> testClass, Predicate<List<ReachedCrashPoint>> crashCondition) {
 		this.callSites = new CallSites(testClass);
@@ -50,7 +50,9 @@ final class CrashRun extends CrashHook {
 
 	@Override
 	public boolean survives(JobContext job, String handler, Runnable call) {
-		return new CrashableHandlerCall(job.type(), handler, this.callSites, (point) -> recordPointAndDecideCrash(point, job)).survives(call);
+		return new CrashableHandlerCall(job.type(), handler, this.callSites,
+				(point) -> recordPointAndDecideCrash(point, job))
+			.survives(call);
 	}
 
 	private boolean recordPointAndDecideCrash(ReachedCrashPoint point, JobContext job) {

@@ -154,8 +154,8 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 				throw failure;
 			}
 			if (crashedAttempt != null && failure != null) {
-				AssertionError explained = new AssertionError(explain(run.passedPoints(), crashedAttempt.job(), failure),
-						failure);
+				AssertionError explained = new AssertionError(
+						explain(run.passedPoints(), crashedAttempt.job(), failure), failure);
 				explained.addSuppressed(crashedAttempt.stack());
 				throw explained;
 			}
@@ -194,7 +194,10 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 		}
 
 		private static long visits(List<ReachedCrashPoint> points, ReachedCrashPoint point) {
-			return points.stream().map(ReachedCrashPoint::identityAcrossRuns).filter(point.identityAcrossRuns()::equals).count();
+			return points.stream()
+				.map(ReachedCrashPoint::identityAcrossRuns)
+				.filter(point.identityAcrossRuns()::equals)
+				.count();
 		}
 
 		private String explain(List<ReachedCrashPoint> passed, JobContext crashedAttempt, Throwable failure) {

@@ -53,7 +53,8 @@ final class CrashableConnection implements InvocationHandler {
 
 	@Override
 	public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
-		CrashableHandlerCall.JdbcCall work = () -> AopUtils.invokeJoinpointUsingReflection(this.target, method, arguments);
+		CrashableHandlerCall.JdbcCall work = () -> AopUtils.invokeJoinpointUsingReflection(this.target, method,
+				arguments);
 		if (isInOriginalHandlerCall() && method.getName().equals("commit")) {
 			return this.call.commitBetweenCrashPoints("commit", work);
 		}
@@ -65,13 +66,15 @@ final class CrashableConnection implements InvocationHandler {
 		}
 		Object result = work.run();
 		return (result instanceof Statement statement && Statement.class.isAssignableFrom(method.getReturnType()))
-				? proxy(method.getReturnType(), crashableStatementHandler(statement, proxy, sqlVerbOrDefault(arguments, "statement")))
+				? proxy(method.getReturnType(),
+						crashableStatementHandler(statement, proxy, sqlVerbOrDefault(arguments, "statement")))
 				: result;
 	}
 
 	private InvocationHandler crashableStatementHandler(Statement statement, Object connection, String prepared) {
 		return (proxy, method, arguments) -> {
-			CrashableHandlerCall.JdbcCall work = () -> AopUtils.invokeJoinpointUsingReflection(statement, method, arguments);
+			CrashableHandlerCall.JdbcCall work = () -> AopUtils.invokeJoinpointUsingReflection(statement, method,
+					arguments);
 			if (method.getName().equals("getConnection")) {
 				return connection;
 			}
@@ -79,8 +82,8 @@ final class CrashableConnection implements InvocationHandler {
 				return work.run();
 			}
 			this.call.throwIfCrashed();
-			return (this.target.getAutoCommit()) ? this.call.commitBetweenCrashPoints(sqlVerbOrDefault(arguments, prepared), work)
-					: work.run();
+			return (this.target.getAutoCommit())
+					? this.call.commitBetweenCrashPoints(sqlVerbOrDefault(arguments, prepared), work) : work.run();
 		};
 	}
 

@@ -28,7 +28,8 @@ final class CrashableHandlerCall {
 
 	private boolean crashed;
 
-	CrashableHandlerCall(String jobType, String handlerDescription, CallSites callSites, Predicate<ReachedCrashPoint> crashCondition) {
+	CrashableHandlerCall(String jobType, String handlerDescription, CallSites callSites,
+			Predicate<ReachedCrashPoint> crashCondition) {
 		this.jobType = jobType;
 		this.handlerDescription = handlerDescription;
 		this.callSites = callSites;
@@ -64,7 +65,8 @@ final class CrashableHandlerCall {
 
 	private void reachCrashPoint(Kind kind, String event, Site site) {
 		throwIfCrashed();
-		this.crashed = this.crashCondition.test(new ReachedCrashPoint(this.jobType, this.handlerDescription, kind, event, site.line()));
+		this.crashed = this.crashCondition
+			.test(new ReachedCrashPoint(this.jobType, this.handlerDescription, kind, event, site.line()));
 		throwIfCrashed();
 	}
 

@@ -71,7 +71,8 @@ public final class JobTesterAutoConfiguration {
 			Environment environment) {
 		WorkerDifferenceReporter differences = new WorkerDifferenceReporter(
 				environment.getProperty(OwnSchema.STRICT_PROPERTY, Boolean.class, false));
-		ManualJobRunner runs = new ManualJobRunner(workhorse, stores, new TestTransaction(connections, managers, differences),
+		ManualJobRunner runs = new ManualJobRunner(workhorse, stores,
+				new TestTransaction(connections, managers, differences),
 				new QueueSettingsCheck(workhorse, stores, environment), differences);
 		PayloadCodec codec = codecs.getIfAvailable(Jackson2PayloadCodec::new);
 		return new JobTester(workhorse, stores, runs,

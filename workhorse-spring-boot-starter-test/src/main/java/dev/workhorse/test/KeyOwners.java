@@ -30,7 +30,8 @@ final class KeyOwners implements WorkhorseCustomizer, Ordered {
 	public void customize(WorkhorseBuilder builder) {
 		builder.keyOrigins((key) -> {
 			if (key.owner() != null) {
-				this.ownersByKey.computeIfAbsent(key.value(), (value) -> ConcurrentHashMap.newKeySet()).add(key.owner());
+				this.ownersByKey.computeIfAbsent(key.value(), (value) -> ConcurrentHashMap.newKeySet())
+					.add(key.owner());
 			}
 			return null;
 		});

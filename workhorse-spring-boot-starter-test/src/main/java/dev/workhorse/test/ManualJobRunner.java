@@ -42,8 +42,8 @@ final class ManualJobRunner {
 
 	private final WorkerDifferenceReporter differenceReporter;
 
-	ManualJobRunner(Workhorse workhorse, TestJobStores stores, TestTransaction transaction, QueueSettingsCheck queueSettingsCheck,
-			WorkerDifferenceReporter differenceReporter) {
+	ManualJobRunner(Workhorse workhorse, TestJobStores stores, TestTransaction transaction,
+			QueueSettingsCheck queueSettingsCheck, WorkerDifferenceReporter differenceReporter) {
 		this.workhorse = workhorse;
 		this.stores = stores;
 		this.transaction = transaction;
@@ -75,7 +75,9 @@ final class ManualJobRunner {
 		while (true) {
 			JobRun run = this.workhorse.runNext().orElse(null);
 			if (run != null) {
-				this.queueSettingsCheck.findDifferenceFromWorker(run.jobId()).filter(reported::add).ifPresent(this.differenceReporter::report);
+				this.queueSettingsCheck.findDifferenceFromWorker(run.jobId())
+					.filter(reported::add)
+					.ifPresent(this.differenceReporter::report);
 				warnOfUnreadSignals(run);
 				check.accept(run);
 				runs++;

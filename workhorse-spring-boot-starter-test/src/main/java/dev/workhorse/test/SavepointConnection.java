@@ -99,7 +99,8 @@ final class SavepointConnection implements InvocationHandler {
 		// always open.
 		return proxy(BaseConnection.class,
 				(proxy, method, arguments) -> (method.getName().equals("getTransactionState") && transaction().isIdle())
-						? TransactionState.IDLE : invokeTarget(invokeInTransaction(target, unwrap, type), method, arguments));
+						? TransactionState.IDLE
+						: invokeTarget(invokeInTransaction(target, unwrap, type), method, arguments));
 	}
 
 	private Object proxyStatement(Object connection, Class<?> type, Object target) {

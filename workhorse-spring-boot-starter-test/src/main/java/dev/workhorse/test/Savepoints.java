@@ -142,8 +142,8 @@ final class Savepoints {
 				innermost.releaseUnlessWritten();
 			}
 			if (this.start == null) {
-				this.writersBefore = (Savepoints.this.openTransactions.isEmpty()) ? Savepoints.this.initialWritingTransactionCount
-						: count(COUNT_WRITING_TRANSACTIONS);
+				this.writersBefore = (Savepoints.this.openTransactions.isEmpty())
+						? Savepoints.this.initialWritingTransactionCount : count(COUNT_WRITING_TRANSACTIONS);
 				this.start = track(connection().setSavepoint());
 				Savepoints.this.openTransactions.push(this);
 				if (this.readOnly) {

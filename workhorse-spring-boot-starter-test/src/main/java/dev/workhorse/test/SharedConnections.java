@@ -34,7 +34,8 @@ final class SharedConnections implements BeanPostProcessor {
 	 * The test connections that are shared with jobs on this thread, keyed by the
 	 * original {@code DataSource} bean.
 	 */
-	private static final ThreadLocal<Map<Object, Savepoints>> SAVEPOINTS_BY_DATA_SOURCE = ThreadLocal.withInitial(Map::of);
+	private static final ThreadLocal<Map<Object, Savepoints>> SAVEPOINTS_BY_DATA_SOURCE = ThreadLocal
+		.withInitial(Map::of);
 
 	private final Map<DataSource, Object> dataSourcesByProxy = new ConcurrentHashMap<>();
 
@@ -59,7 +60,8 @@ final class SharedConnections implements BeanPostProcessor {
 		return proxy;
 	}
 
-	private static @Nullable Object invokeWithSharedConnection(MethodInvocation invocation, Savepoints shared) throws Throwable {
+	private static @Nullable Object invokeWithSharedConnection(MethodInvocation invocation, Savepoints shared)
+			throws Throwable {
 		String method = invocation.getMethod().getName();
 		// Pose as a SingleConnectionDataSource. Otherwise, Workhorse would record an
 		// effect (a step that acts on an external system) on a second database

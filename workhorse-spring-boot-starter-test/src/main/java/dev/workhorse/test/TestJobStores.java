@@ -144,7 +144,8 @@ final class TestJobStores implements ApplicationListener<ContextRefreshedEvent>,
 	private JobStore redirectToTestSchema(JobStore store) {
 		String own = this.schema + "_" + this.schemaCounter.incrementAndGet();
 		DataSource pool = Objects.requireNonNullElse(store.dataSource(), this.applicationDataSource);
-		DataSource database = (this.hasWorkers || pool.equals(this.applicationDataSource)) ? pool : new TenantDatabase(pool);
+		DataSource database = (this.hasWorkers || pool.equals(this.applicationDataSource)) ? pool
+				: new TenantDatabase(pool);
 		String emitSchema = (this.emitSchema != null) ? Objects.requireNonNullElse(store.schema(), this.emitSchema)
 				: null;
 		// Create the schema on another thread, outside the test's transaction, whose
@@ -214,7 +215,8 @@ final class TestJobStores implements ApplicationListener<ContextRefreshedEvent>,
 		}
 
 		private DataSource current() {
-			return (SharedConnections.isSharing()) ? TestJobStores.this.applicationDataSource : obtainTargetDataSource();
+			return (SharedConnections.isSharing()) ? TestJobStores.this.applicationDataSource
+					: obtainTargetDataSource();
 		}
 
 		@Override

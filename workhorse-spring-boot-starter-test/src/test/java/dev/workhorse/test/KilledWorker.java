@@ -85,13 +85,14 @@ public final class KilledWorker implements WorkhorseInterceptor {
 		int trial = this.jdbc.queryForObject("select cast(payload as text) from workhorse.job where id = ?",
 				Integer.class, job.jobId());
 		AtomicInteger passed = new AtomicInteger();
-		CrashableHandlerCall call = new CrashableHandlerCall(job.type(), "handler", new CallSites(getClass()), (point) -> {
-			if (passed.incrementAndGet() == trial % POINTS_PER_HANDLER) {
-				System.out.printf("halted %d: %s%n", trial, point.event());
-				halt();
-			}
-			return false;
-		});
+		CrashableHandlerCall call = new CrashableHandlerCall(job.type(), "handler", new CallSites(getClass()),
+				(point) -> {
+					if (passed.incrementAndGet() == trial % POINTS_PER_HANDLER) {
+						System.out.printf("halted %d: %s%n", trial, point.event());
+						halt();
+					}
+					return false;
+				});
 		call.survives(() -> {
 			try {
 				proceed.call();

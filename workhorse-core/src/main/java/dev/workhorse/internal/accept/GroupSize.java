@@ -29,8 +29,10 @@ final class GroupSize {
 			throw tooLarge("%,d bytes of payloads".formatted(HeapShare.MAX_GROUP_PAYLOAD_BYTES), this.bytes);
 		}
 		if (this.heapBytes > HeapShare.MAX_GROUP_HEAP_BYTES) {
-			throw tooLarge("%,d bytes of payloads on this heap, where a payload with a character outside Latin-1 "
-				.formatted(HeapShare.MAX_GROUP_HEAP_BYTES) + "takes two bytes for each character", this.heapBytes);
+			throw tooLarge(
+					"%,d bytes of payloads on this heap, where a payload with a character outside Latin-1 "
+						.formatted(HeapShare.MAX_GROUP_HEAP_BYTES) + "takes two bytes for each character",
+					this.heapBytes);
 		}
 	}
 

@@ -33,7 +33,8 @@ final class ActivityReader {
 
 	void add(int minute, String queue, String kind, long count) {
 		String[] parts = kind.split("\\.", -1);
-		for (TimeSeries series : List.of(this.total, this.seriesByQueue.computeIfAbsent(queue, (name) -> new TimeSeries()))) {
+		for (TimeSeries series : List.of(this.total,
+				this.seriesByQueue.computeIfAbsent(queue, (name) -> new TimeSeries()))) {
 			if (kind.equals(LONGEST_WAIT_COUNTER_KIND)) {
 				series.longestWaits[minute] = Math.max(series.longestWaits[minute], count);
 			}
@@ -42,7 +43,8 @@ final class ActivityReader {
 			}
 		}
 		if (parts[0].equals("request")) {
-			this.requestCountsByKeyModeAndOutcome.computeIfAbsent(parts[1], (mode) -> new TreeMap<>()).merge(parts[2], count, Long::sum);
+			this.requestCountsByKeyModeAndOutcome.computeIfAbsent(parts[1], (mode) -> new TreeMap<>())
+				.merge(parts[2], count, Long::sum);
 		}
 	}
 

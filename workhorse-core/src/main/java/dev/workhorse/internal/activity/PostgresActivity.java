@@ -79,7 +79,8 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 	@Override
 	public void onAttemptStart(AttemptStarted started) {
 		add(new Counter(started.queue(), "waited." + bucketUpperBoundMillis(started.waited())), 1);
-		add(new Counter(started.queue(), ActivityReader.LONGEST_WAIT_COUNTER_KIND), Math.max(1, started.waited().toMillis()));
+		add(new Counter(started.queue(), ActivityReader.LONGEST_WAIT_COUNTER_KIND),
+				Math.max(1, started.waited().toMillis()));
 	}
 
 	@Override

@@ -106,7 +106,8 @@ record ValueRule(JsonNode schema) {
 
 	private static String describeMember(Map.Entry<String, JsonNode> member) {
 		return (member.getValue().has("enum"))
-				? "%s (%s)".formatted(member.getKey(), new ValueRule(member.getValue()).describeExpectedValue()) : member.getKey();
+				? "%s (%s)".formatted(member.getKey(), new ValueRule(member.getValue()).describeExpectedValue())
+				: member.getKey();
 	}
 
 	private static String joinTruncated(String separator, Stream<String> texts) {
@@ -114,7 +115,8 @@ record ValueRule(JsonNode schema) {
 		if (all.size() <= MAX_ITEMS_IN_MESSAGE) {
 			return String.join(separator, all);
 		}
-		return String.join(separator, all.subList(0, MAX_ITEMS_IN_MESSAGE)) + separator + (all.size() - MAX_ITEMS_IN_MESSAGE) + " more";
+		return String.join(separator, all.subList(0, MAX_ITEMS_IN_MESSAGE)) + separator
+				+ (all.size() - MAX_ITEMS_IN_MESSAGE) + " more";
 	}
 
 	static Stream<JsonNode> elements(JsonNode array) {

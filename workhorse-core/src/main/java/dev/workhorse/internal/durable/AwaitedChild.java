@@ -47,9 +47,8 @@ record AwaitedChild(Child child, boolean live, @Nullable String result, long res
 	static void requireResultsFit(List<AwaitedChild> children) {
 		long bytes = children.stream().mapToLong(AwaitedChild::resultBytes).sum();
 		if (bytes > HeapShare.MAX_CHILD_RESULT_BYTES) {
-			throw new InvalidRequestException("names",
-					"split into waits for at most %,d bytes of results on this heap".formatted(HeapShare.MAX_CHILD_RESULT_BYTES),
-					"%,d bytes".formatted(bytes));
+			throw new InvalidRequestException("names", "split into waits for at most %,d bytes of results on this heap"
+				.formatted(HeapShare.MAX_CHILD_RESULT_BYTES), "%,d bytes".formatted(bytes));
 		}
 	}
 

@@ -49,7 +49,8 @@ public final class CancelChildren {
 	 */
 	public static void cancelChildrenOfEndedParents(SchemaJdbc jdbc) {
 		jdbc.inTransaction(() -> {
-			List<UUID> parents = jdbc.query(TAKE_ENDED_PARENTS, new MapSqlParameterSource("max_rows", MAX_PARENTS_PER_QUERY),
+			List<UUID> parents = jdbc.query(TAKE_ENDED_PARENTS,
+					new MapSqlParameterSource("max_rows", MAX_PARENTS_PER_QUERY),
 					(row, index) -> row.getObject("job_id", UUID.class));
 			cancelChildrenOf(jdbc, parents);
 			return parents;

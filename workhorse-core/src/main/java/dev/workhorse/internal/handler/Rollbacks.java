@@ -35,7 +35,8 @@ public final class Rollbacks {
 	public static boolean isCausedByAbortedTransaction(Throwable error) {
 		return Causes.of(error)
 			.stream()
-			.anyMatch((cause) -> cause instanceof SQLException sql && ABORTED_TRANSACTION_SQL_STATE.equals(sql.getSQLState()));
+			.anyMatch((cause) -> cause instanceof SQLException sql
+					&& ABORTED_TRANSACTION_SQL_STATE.equals(sql.getSQLState()));
 	}
 
 	/**

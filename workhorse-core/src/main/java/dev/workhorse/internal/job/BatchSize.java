@@ -36,7 +36,8 @@ final class BatchSize {
 		}
 		if (this.bytes > HeapShare.MAX_API_CALL_BYTES) {
 			throw new InvalidRequestException("requests",
-					"split into batches of at most %,d bytes of payloads on this heap".formatted(HeapShare.MAX_API_CALL_BYTES),
+					"split into batches of at most %,d bytes of payloads on this heap"
+						.formatted(HeapShare.MAX_API_CALL_BYTES),
 					"%,d bytes in the first %,d".formatted(this.bytes, this.measuredPayloads));
 		}
 	}

@@ -27,8 +27,8 @@ public final class CallMemory {
 	 */
 	private static final int MAX_UNRESERVED_CHARACTERS = 64 * 1024;
 
-	private static final CallMemory SHARED = new CallMemory(HeapShare.MAX_CONCURRENT_CALL_CHARACTERS, Duration.ofSeconds(2),
-			Duration.ofSeconds(30));
+	private static final CallMemory SHARED = new CallMemory(HeapShare.MAX_CONCURRENT_CALL_CHARACTERS,
+			Duration.ofSeconds(2), Duration.ofSeconds(30));
 
 	private static final ThreadLocal<@Nullable Call> CURRENT_CALL = new ThreadLocal<>();
 
@@ -105,8 +105,8 @@ public final class CallMemory {
 					return;
 				}
 				long now = System.nanoTime();
-				long untilStalled = (mayOverdraw) ? this.waitBeforeOverdraft.toNanos() - (now - this.overBudgetSinceNanos)
-						: Long.MAX_VALUE;
+				long untilStalled = (mayOverdraw)
+						? this.waitBeforeOverdraft.toNanos() - (now - this.overBudgetSinceNanos) : Long.MAX_VALUE;
 				if (this.callOverBudget == null) {
 					this.callOverBudget = call;
 					this.overBudgetSinceNanos = now;

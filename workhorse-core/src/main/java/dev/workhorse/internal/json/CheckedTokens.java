@@ -120,7 +120,8 @@ final class CheckedTokens implements AutoCloseable {
 
 	private void checkSize() {
 		if (this.jsonbSizeBytes > this.maxBytes) {
-			throw invalidJsonException("at most %,d bytes of JSON".formatted(this.maxBytes), "%,d bytes".formatted(this.jsonbSizeBytes));
+			throw invalidJsonException("at most %,d bytes of JSON".formatted(this.maxBytes),
+					"%,d bytes".formatted(this.jsonbSizeBytes));
 		}
 	}
 

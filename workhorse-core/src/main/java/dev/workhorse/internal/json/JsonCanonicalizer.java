@@ -26,7 +26,8 @@ public final class JsonCanonicalizer {
 
 	/**
 	 * Create a canonicalizer.
-	 * @param fieldNameInErrors the name of the JSON in messages: {@code payload} or {@code result}
+	 * @param fieldNameInErrors the name of the JSON in messages: {@code payload} or
+	 * {@code result}
 	 * @param maxBytes the max UTF-8 bytes of JSON text, with numbers counted in the plain
 	 * notation that PostgreSQL returns
 	 */
@@ -80,8 +81,8 @@ public final class JsonCanonicalizer {
 
 	private RuntimeException toUncheckedException(IOException failure) {
 		if (failure instanceof JacksonException ex) {
-			return new InvalidRequestException(this.fieldNameInErrors, "valid JSON at most %,d levels deep".formatted(MAX_DEPTH),
-					ex.getOriginalMessage());
+			return new InvalidRequestException(this.fieldNameInErrors,
+					"valid JSON at most %,d levels deep".formatted(MAX_DEPTH), ex.getOriginalMessage());
 		}
 		return new UncheckedIOException(failure);
 	}

@@ -96,7 +96,8 @@ public final class FirstStatement implements ConnectionHandle {
 	@Override
 	public void releaseConnection(Connection connection) {
 		Connection unwatched = this.targetConnection;
-		requireOriginalHandle().releaseConnection((connection == this.watchingProxy && unwatched != null) ? unwatched : connection);
+		requireOriginalHandle()
+			.releaseConnection((connection == this.watchingProxy && unwatched != null) ? unwatched : connection);
 	}
 
 	private ConnectionHandle requireOriginalHandle() {

@@ -67,8 +67,8 @@ public final class Jackson2AlternateNameHandler extends DeserializationProblemHa
 
 	/**
 	 * Return a module that renames stored properties with
-	 * {@link PropertyNameMatcher#renameToKnownNames}, for the mapper that reads the JSON a second
-	 * time.
+	 * {@link PropertyNameMatcher#renameToKnownNames}, for the mapper that reads the JSON
+	 * a second time.
 	 */
 	public Module propertyRenamingModule() {
 		return new SimpleModule("workhorse-respeller").setDeserializerModifier(new BeanDeserializerModifier() {
@@ -78,13 +78,15 @@ public final class Jackson2AlternateNameHandler extends DeserializationProblemHa
 					JsonDeserializer<?> deserializer) {
 				return (deserializer instanceof BeanDeserializerBase plain
 						&& Jackson2Members.hasFixedMembers(plain, bean) && plain.properties().hasNext())
-								? new PropertyRenamingDeserializer(plain, knownNamesOf(config, bean, plain)) : deserializer;
+								? new PropertyRenamingDeserializer(plain, knownNamesOf(config, bean, plain))
+								: deserializer;
 			}
 
 		});
 	}
 
-	private static KnownNames knownNamesOf(DeserializationConfig config, BeanDescription bean, BeanDeserializerBase plain) {
+	private static KnownNames knownNamesOf(DeserializationConfig config, BeanDescription bean,
+			BeanDeserializerBase plain) {
 		Set<String> others = new HashSet<>();
 		bean.findProperties().forEach((property) -> others.add(property.getName()));
 		others.addAll(bean.getIgnoredPropertyNames());

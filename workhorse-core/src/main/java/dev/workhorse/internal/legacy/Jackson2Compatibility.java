@@ -71,7 +71,8 @@ public final class Jackson2Compatibility extends BeanDeserializerModifier {
 	public JsonDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription bean,
 			JsonDeserializer<?> deserializer) {
 		return (bean.getBeanClass() == Locale.class && deserializer instanceof FromStringDeserializer.Std)
-				? new CorrectingValueDeserializer(deserializer, this.valueCorrector::parseLocaleWrittenByJackson3) : deserializer;
+				? new CorrectingValueDeserializer(deserializer, this.valueCorrector::parseLocaleWrittenByJackson3)
+				: deserializer;
 	}
 
 	@Override
@@ -163,7 +164,8 @@ public final class Jackson2Compatibility extends BeanDeserializerModifier {
 		@Override
 		public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
 			int number = (parser.hasToken(JsonToken.VALUE_NUMBER_INT)) ? parser.getIntValue() : 0;
-			return (number >= 1 && number <= 12) ? Jackson2Compatibility.this.valueCorrector.logAndReturnCorrection(number, Month.of(number))
+			return (number >= 1 && number <= 12)
+					? Jackson2Compatibility.this.valueCorrector.logAndReturnCorrection(number, Month.of(number))
 					: super.deserialize(parser, context);
 		}
 

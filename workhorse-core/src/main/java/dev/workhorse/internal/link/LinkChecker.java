@@ -32,9 +32,10 @@ public final class LinkChecker {
 
 	/**
 	 * The max number of prerequisite links that one check reads, and of dependents that
-	 * it schedules for a check. It must exceed {@link #MAX_DEPENDENTS_PER_CHECK}. Otherwise, if
-	 * dependents become blocked again, the {@code link_notice} row that reports their
-	 * prerequisite's end could stay first in line and starve all other such rows.
+	 * it schedules for a check. It must exceed {@link #MAX_DEPENDENTS_PER_CHECK}.
+	 * Otherwise, if dependents become blocked again, the {@code link_notice} row that
+	 * reports their prerequisite's end could stay first in line and starve all other such
+	 * rows.
 	 */
 	private static final int MAX_LINKS_PER_CHECK = 1_000;
 
@@ -71,7 +72,8 @@ public final class LinkChecker {
 			return untilDue;
 		}
 		List<DependentCheckResult> checks = runCheckAndNotify(CHECK_WAITERS, new MapSqlParameterSource("since", since));
-		boolean advanced = checks.size() == MAX_DEPENDENTS_PER_CHECK || checks.stream().anyMatch((check) -> !check.is("locked"));
+		boolean advanced = checks.size() == MAX_DEPENDENTS_PER_CHECK
+				|| checks.stream().anyMatch((check) -> !check.is("locked"));
 		this.backOffMillis = (advanced) ? 0 : Math.min(2 * this.backOffMillis + 1, MAX_BACK_OFF_MILLIS);
 		return Duration.ofMillis(this.backOffMillis);
 	}
@@ -83,7 +85,8 @@ public final class LinkChecker {
 	 * check them at once
 	 */
 	boolean checkDependentsOf(List<UUID> ended) {
-		List<DependentCheckResult> checks = runCheckAndNotify(CHECK_WATCHERS, new MapSqlParameterSource("ids", SqlArrays.uuid(ended)));
+		List<DependentCheckResult> checks = runCheckAndNotify(CHECK_WATCHERS,
+				new MapSqlParameterSource("ids", SqlArrays.uuid(ended)));
 		return checks.size() < MAX_DEPENDENTS_PER_CHECK
 				&& checks.stream().allMatch((check) -> check.is("released") || check.is("watching"));
 	}
@@ -108,15 +111,18 @@ public final class LinkChecker {
 	private record DependentWithOutcome(UUID id, String queue, String type, DependentOutcome outcome) {
 	}
 
-	private record DependentCheckResult(String verdict, @Nullable String queueToWake, @Nullable DependentWithOutcome decided) {
+	private record DependentCheckResult(String verdict, @Nullable String queueToWake,
+			@Nullable DependentWithOutcome decided) {
 
 		static DependentCheckResult read(ResultSet row, int index) throws SQLException {
 			String verdict = row.getString("verdict");
 			return switch (verdict) {
-				case "released" -> new DependentCheckResult(verdict, row.getString("queue"), decided(row, DependentOutcome.RELEASED));
+				case "released" ->
+					new DependentCheckResult(verdict, row.getString("queue"), decided(row, DependentOutcome.RELEASED));
 				// Wake the queue of a failed dependent too, because the failure may have
 				// created a job that runs the failure handler.
-				case "failed" -> new DependentCheckResult(verdict, row.getString("queue"), decided(row, DependentOutcome.FAILED));
+				case "failed" ->
+					new DependentCheckResult(verdict, row.getString("queue"), decided(row, DependentOutcome.FAILED));
 				case "cancelled" -> new DependentCheckResult(verdict, null, decided(row, DependentOutcome.CANCELLED));
 				default -> new DependentCheckResult(verdict, row.getString("wake_queue"), null);
 			};

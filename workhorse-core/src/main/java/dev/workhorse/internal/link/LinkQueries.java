@@ -96,7 +96,8 @@ public final class LinkQueries {
 			.map(LinkedJobAtPosition::job);
 	}
 
-	private List<LinkedJobAtPosition> nextPage(SqlStatement statement, MapSqlParameterSource values, List<LinkedJobAtPosition> page) {
+	private List<LinkedJobAtPosition> nextPage(SqlStatement statement, MapSqlParameterSource values,
+			List<LinkedJobAtPosition> page) {
 		if (page.size() < PAGE_SIZE) {
 			return List.of();
 		}

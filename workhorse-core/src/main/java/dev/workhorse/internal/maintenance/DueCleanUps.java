@@ -27,7 +27,8 @@ final class DueCleanUps {
 	 * @param retentions the retention of each kind, by the kind's name in the statement
 	 */
 	static Set<String> findDueKinds(SchemaJdbc jdbc, Map<String, Duration> retentions) {
-		return Set.copyOf(jdbc.query(FIND_DUE_KINDS, retentionsParameter(retentions), (row, index) -> row.getString("kind")));
+		return Set
+			.copyOf(jdbc.query(FIND_DUE_KINDS, retentionsParameter(retentions), (row, index) -> row.getString("kind")));
 	}
 
 	/**

@@ -111,7 +111,8 @@ final class DayFields {
 	 * @return the field, or {@code null} if those days differ from month to month
 	 */
 	private @Nullable String unmatchedDaysOfMonth() {
-		if (this.cronFields.get(DAY_OF_MONTH_INDEX).contains("L") || this.cronFields.get(DAY_OF_MONTH_INDEX).contains("W")) {
+		if (this.cronFields.get(DAY_OF_MONTH_INDEX).contains("L")
+				|| this.cronFields.get(DAY_OF_MONTH_INDEX).contains("W")) {
 			return null;
 		}
 		BitSet others = matchingDays(dayOfMonthRecurrence(), SAMPLE_MONTHS.get(0));

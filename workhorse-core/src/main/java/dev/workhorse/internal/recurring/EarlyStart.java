@@ -45,8 +45,9 @@ final class EarlyStart {
 	}
 
 	/**
-	 * Return the time until the earliest run that was passed to {@link #registerRunDueIn}, and
-	 * forget that run. Returns {@code null} if none is expected.
+	 * Return the time until the earliest run that was passed to
+	 * {@link #registerRunDueIn}, and forget that run. Returns {@code null} if none is
+	 * expected.
 	 */
 	synchronized @Nullable Duration takeTimeUntilDue() {
 		Long at = this.nextDueAtNanos;

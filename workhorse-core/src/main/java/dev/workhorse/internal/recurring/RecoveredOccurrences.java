@@ -53,9 +53,9 @@ public final class RecoveredOccurrences {
 	}
 
 	/**
-	 * Like {@link #unblockNextRuns}, but in the current transaction. In an ordered queue, no
-	 * later job of the same concurrency key can then overtake a run that this transaction
-	 * has just retried or redriven.
+	 * Like {@link #unblockNextRuns}, but in the current transaction. In an ordered queue,
+	 * no later job of the same concurrency key can then overtake a run that this
+	 * transaction has just retried or redriven.
 	 */
 	public static List<String> unblockNextRunsInTransaction(SchemaJdbc jdbc) {
 		return jdbc.tryLock(UNBLOCK_LOCK_NAME)

@@ -59,7 +59,8 @@ record Tick(@Nullable Instant planned, Duration late, @Nullable Instant next, @N
 	private static Tick forFixedDelay(ResultSet row, Recurrence recurrence, Duration delay) throws SQLException {
 		Instant now = SqlValues.instant(row, "at");
 		Instant ended = SqlValues.instantOrNull(row, "ended_at");
-		boolean replacesStranded = row.getObject("waiting_id") != null && PlannedTimes.isBetweenStartAndEnd(recurrence, now);
+		boolean replacesStranded = row.getObject("waiting_id") != null
+				&& PlannedTimes.isBetweenStartAndEnd(recurrence, now);
 		if (isManualRun(row) || replacesStranded) {
 			return new Tick(now, Duration.ZERO, nextCompletionCheck(now, now, delay), ended);
 		}
@@ -81,7 +82,8 @@ record Tick(@Nullable Instant planned, Duration late, @Nullable Instant next, @N
 			return nothingDue(due, ended);
 		}
 		Duration late = Duration.between(due, now);
-		boolean coversOutage = late.compareTo(DueJob.LATE_THRESHOLD) > 0 && PlannedTimes.isBetweenStartAndEnd(recurrence, now);
+		boolean coversOutage = late.compareTo(DueJob.LATE_THRESHOLD) > 0
+				&& PlannedTimes.isBetweenStartAndEnd(recurrence, now);
 		return new Tick((coversOutage) ? now : due, late, nextCompletionCheck(now, now, delay), now);
 	}
 

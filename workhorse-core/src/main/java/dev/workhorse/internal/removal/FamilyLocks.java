@@ -59,7 +59,8 @@ final class FamilyLocks {
 		return this.session.allOrNothing(() -> {
 			Family family = findFamily(jobIds);
 			while (true) {
-				if (this.jobLocks.lockAllOrAwaitHolder(family.withAncestors()) && lockDataRowsOrAwaitHolder(family.ids())) {
+				if (this.jobLocks.lockAllOrAwaitHolder(family.withAncestors())
+						&& lockDataRowsOrAwaitHolder(family.ids())) {
 					// Read the related jobs again, because new ones, such as children,
 					// may have been added before the locks were taken. No more can be
 					// added now.
@@ -82,7 +83,8 @@ final class FamilyLocks {
 		MapSqlParameterSource row = busy.get(0);
 		this.session.rollBackToSavepoint();
 		try {
-			this.session.withLockTimeout(HANDLER_TRANSACTION_GRACE_PERIOD, () -> executeAndCountRows(AWAIT_JOB_DATA, row));
+			this.session.withLockTimeout(HANDLER_TRANSACTION_GRACE_PERIOD,
+					() -> executeAndCountRows(AWAIT_JOB_DATA, row));
 		}
 		catch (DataAccessException ex) {
 			if (!Session.isLockTimeout(ex)) {

@@ -106,7 +106,8 @@ public final class JobLocks {
 	private record JobLockedElsewhere(UUID id, boolean deletes, int lockedBefore) {
 
 		static JobLockedElsewhere read(ResultSet row, int index) throws SQLException {
-			return new JobLockedElsewhere(row.getObject("id", UUID.class), row.getBoolean("deletes"), row.getInt("locked"));
+			return new JobLockedElsewhere(row.getObject("id", UUID.class), row.getBoolean("deletes"),
+					row.getInt("locked"));
 		}
 
 	}

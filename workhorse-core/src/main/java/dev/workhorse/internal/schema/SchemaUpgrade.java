@@ -79,8 +79,8 @@ final class SchemaUpgrade {
 	}
 
 	private void apply(String file) throws SQLException, ChangelogException {
-		Tables tables = (this.sharedWithApplication) ? new Tables(this.schema, "workhorse_changelog", "workhorse_changelog_lock")
-				: Tables.in(this.schema);
+		Tables tables = (this.sharedWithApplication)
+				? new Tables(this.schema, "workhorse_changelog", "workhorse_changelog_lock") : Tables.in(this.schema);
 		ChangelogRun run = SchemaMigrator.changelog(file, tables, this::limitLockWaits);
 		for (int tries = 1; !tryToApply(run, tries); tries++) {
 			pause(RETRY_PAUSE);
@@ -142,7 +142,8 @@ final class SchemaUpgrade {
 		List<String> tables = jdbc.queryForList(
 				"select quote_ident(schemaname) || '.' || tablename from pg_tables where schemaname = ? "
 						+ "and (not ? or tablename = any (?)) order by tablename",
-				String.class, this.schema, this.sharedWithApplication, SharedSchema.reservedNames().toArray(String[]::new));
+				String.class, this.schema, this.sharedWithApplication,
+				SharedSchema.reservedNames().toArray(String[]::new));
 		String lock = "lock table " + String.join(", ", tables) + " in share update exclusive mode";
 		if (inTransaction) {
 			SchemaMigrator.disableTimeouts(jdbc, "lock_timeout", "statement_timeout", "transaction_timeout");

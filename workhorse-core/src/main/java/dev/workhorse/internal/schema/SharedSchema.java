@@ -21,10 +21,13 @@ public final class SharedSchema {
 	 * The names of all objects that the schema scripts create. {@code queue_rate} is
 	 * reserved too, because a table of that name identifies version 0.
 	 */
-	private static final Supplier<List<String>> RESERVED_NAMES = SingletonSupplier.of(() -> Stream
-		.concat(Stream.of("queue_rate"),
-				CREATED_OBJECT_NAME.matcher(SchemaScripts.creationSql("workhorse")).results().map((match) -> match.group(1)))
-		.toList());
+	private static final Supplier<List<String>> RESERVED_NAMES = SingletonSupplier.of(
+			() -> Stream
+				.concat(Stream.of("queue_rate"),
+						CREATED_OBJECT_NAME.matcher(SchemaScripts.creationSql("workhorse"))
+							.results()
+							.map((match) -> match.group(1)))
+				.toList());
 
 	private static final String FIND_CONFLICTING_NAMES = """
 			select name

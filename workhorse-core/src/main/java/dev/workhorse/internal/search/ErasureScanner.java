@@ -32,7 +32,8 @@ public final class ErasureScanner {
 	 * through an ancestor
 	 * @return the selected jobs whose id, event id or key equals the search text
 	 */
-	public List<UUID> partitionByExactMatch(JobSearch search, Consumer<List<UUID>> selected, Consumer<List<UUID>> unselected) {
+	public List<UUID> partitionByExactMatch(JobSearch search, Consumer<List<UUID>> selected,
+			Consumer<List<UUID>> unselected) {
 		String text = search.text();
 		if (text == null) {
 			this.scanner.forEachPageOfMatches(search, JobScanner.Source.ALL, selected);
@@ -40,7 +41,8 @@ public final class ErasureScanner {
 		}
 		List<UUID> named = new ArrayList<>();
 		this.scanner.forEachPageOfMatches(search, JobScanner.Source.ALL, (found) -> {
-			Map<UUID, String> fields = this.scanner.matcher(search, text, WordBounds.EXACT).ownMatchingFieldByJob(found);
+			Map<UUID, String> fields = this.scanner.matcher(search, text, WordBounds.EXACT)
+				.ownMatchingFieldByJob(found);
 			Set<UUID> exact = fields.keySet();
 			exact.stream()
 				.filter((id) -> JobMatcher.FIELDS_KEPT_ON_REPLACE.contains(fields.get(id)))

@@ -46,7 +46,8 @@ final class RecurringRunCollapser {
 		// page, and the rest then needs no query.
 		int few = Math.min(ids.size(), max + MAX_COLLAPSED_ROWS);
 		boolean tookAll = addToRows(ids.subList(0, few), rows) && addToRows(ids.subList(few, ids.size()), rows);
-		return new SearchStepResult(describe(rows, search, scan), (tookAll) ? scan.lastId() : rows.last, scan.scanned());
+		return new SearchStepResult(describe(rows, search, scan), (tookAll) ? scan.lastId() : rows.last,
+				scan.scanned());
 	}
 
 	// A group of runs that is collapsed into one row (a fold) is listed at the position
@@ -103,7 +104,8 @@ final class RecurringRunCollapser {
 		 */
 		boolean add(UUID id, @Nullable String fold) {
 			if (fold == null || !this.folds.containsKey(fold)) {
-				if ((fold != null) ? this.folds.size() == MAX_COLLAPSED_ROWS : this.ids.size() - this.folds.size() == this.max) {
+				if ((fold != null) ? this.folds.size() == MAX_COLLAPSED_ROWS
+						: this.ids.size() - this.folds.size() == this.max) {
 					return false;
 				}
 				this.ids.add(id);

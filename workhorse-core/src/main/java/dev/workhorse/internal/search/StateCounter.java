@@ -48,9 +48,9 @@ final class StateCounter {
 	private static final int MAX_JOBS_PER_INDEX_SCAN = 10_000;
 
 	/**
-	 * If more than {@link #MAX_JOBS_PER_INDEX_SCAN} jobs were read from the index of one state,
-	 * their count cannot be exact anyway. Only this many of them are then checked against
-	 * the search.
+	 * If more than {@link #MAX_JOBS_PER_INDEX_SCAN} jobs were read from the index of one
+	 * state, their count cannot be exact anyway. Only this many of them are then checked
+	 * against the search.
 	 */
 	private static final int TRUNCATED_SCAN_SAMPLE_SIZE = 1_000;
 
@@ -88,9 +88,11 @@ final class StateCounter {
 	 * @param incomplete receives the names of the pools that may have further matches
 	 */
 	private Collection<UUID> matchesInStateIndexes(JobSearch search, Set<String> incomplete) {
-		List<StateGroup> groups = new ArrayList<>(queryStateGroups(search, List.of(), MAX_JOBS_PER_INDEX_SCAN + 1, true));
+		List<StateGroup> groups = new ArrayList<>(
+				queryStateGroups(search, List.of(), MAX_JOBS_PER_INDEX_SCAN + 1, true));
 		incomplete.addAll(truncatedIndexScans(groups));
-		groups.replaceAll((group) -> (incomplete.contains(group.pool())) ? group.first(TRUNCATED_SCAN_SAMPLE_SIZE) : group);
+		groups.replaceAll(
+				(group) -> (incomplete.contains(group.pool())) ? group.first(TRUNCATED_SCAN_SAMPLE_SIZE) : group);
 		groups.sort(Comparator.comparingLong(StateGroup::jobs));
 		Set<UUID> candidates = new LinkedHashSet<>();
 		groups.forEach((group) -> candidates.addAll(group.ids()));
@@ -133,19 +135,21 @@ final class StateCounter {
 		Map<String, Long> jobs = new HashMap<>();
 		groups.forEach((group) -> jobs.merge(group.label(), group.jobs(), Long::sum));
 		Set<String> capped = new HashSet<>();
-		STATES_BY_INDEX_SCAN.forEach((pool, labels) -> capped.addAll((incompletePools.contains(pool)) ? labels : Set.of()));
+		STATES_BY_INDEX_SCAN
+			.forEach((pool, labels) -> capped.addAll((incompletePools.contains(pool)) ? labels : Set.of()));
 		return new StateCounts(jobs, capped);
 	}
 
 	private record StateGroup(String pool, String label, long jobs, List<UUID> ids) {
 
-		static StateGroup queryStateGroups(ResultSet row, int index) throws SQLException {
+		static StateGroup read(ResultSet row, int index) throws SQLException {
 			return new StateGroup(row.getString("pool"), row.getString("label"), row.getLong("jobs"),
 					SqlValues.ids(row, "ids"));
 		}
 
 		StateGroup first(int max) {
-			return new StateGroup(this.pool, this.label, this.jobs, this.ids.subList(0, Math.min(max, this.ids.size())));
+			return new StateGroup(this.pool, this.label, this.jobs,
+					this.ids.subList(0, Math.min(max, this.ids.size())));
 		}
 
 	}

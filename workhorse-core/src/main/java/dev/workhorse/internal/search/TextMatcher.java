@@ -100,7 +100,8 @@ final class TextMatcher {
 		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(ids)).addValue("max_levels",
 				MAX_ANCESTOR_LEVELS);
 		Map<UUID, AncestorLink> links = new HashMap<>();
-		this.transaction.query(FIND_ANCESTORS, values, AncestorLink::read).forEach((link) -> links.put(link.id(), link));
+		this.transaction.query(FIND_ANCESTORS, values, AncestorLink::read)
+			.forEach((link) -> links.put(link.id(), link));
 		return links;
 	}
 
@@ -149,7 +150,8 @@ final class TextMatcher {
 		if (own.isPresent() || link == null) {
 			return own;
 		}
-		boolean inherited = jobAndAncestors(id, links).stream().anyMatch((ancestor) -> ownMatchingField(ancestor).isPresent());
+		boolean inherited = jobAndAncestors(id, links).stream()
+			.anyMatch((ancestor) -> ownMatchingField(ancestor).isPresent());
 		return (inherited) ? Optional.of((link.isChild()) ? "parent" : "emitter") : Optional.empty();
 	}
 
@@ -168,7 +170,7 @@ final class TextMatcher {
 	}
 
 	private record AncestorLink(UUID id, UUID ancestorId, boolean isChild) {
-		static AncestorLink loadAndMatchJobs(ResultSet row, int index) throws SQLException {
+		static AncestorLink read(ResultSet row, int index) throws SQLException {
 			return new AncestorLink(row.getObject("id", UUID.class), row.getObject("ancestor_id", UUID.class),
 					row.getBoolean("is_child"));
 		}

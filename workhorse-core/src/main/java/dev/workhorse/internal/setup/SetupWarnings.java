@@ -109,7 +109,8 @@ public final class SetupWarnings {
 	}
 
 	private synchronized boolean add(SetupWarning warning, String subject, String text) {
-		Map<String, String> known = this.textsByKindAndSubject.computeIfAbsent(warning, (name) -> new LinkedHashMap<>());
+		Map<String, String> known = this.textsByKindAndSubject.computeIfAbsent(warning,
+				(name) -> new LinkedHashMap<>());
 		return known.size() < MAX_SUBJECTS_PER_KIND && known.putIfAbsent(subject, text) == null;
 	}
 
@@ -157,7 +158,8 @@ public final class SetupWarnings {
 	private Stream<String> jvmWideTexts(SetupWarning warning) {
 		return sequenceBySharedWarning.entrySet()
 			.stream()
-			.filter((each) -> each.getValue() > this.sharedSequenceAtCreation && each.getKey().name().equals(warning.label()))
+			.filter((each) -> each.getValue() > this.sharedSequenceAtCreation
+					&& each.getKey().name().equals(warning.label()))
 			.sorted(Map.Entry.comparingByValue())
 			.map((each) -> each.getKey().text());
 	}

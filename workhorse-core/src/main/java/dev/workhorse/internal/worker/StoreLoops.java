@@ -66,8 +66,8 @@ public record StoreLoops(String store, Idleness idleness) {
 	 * the loop asks for, such as a retry, stays as it is.
 	 */
 	public void slowDown(Loop loop, Duration regular, int factor) {
-		loop.adjustWaits(
-				(wait) -> (wait.equals(regular) && this.idleness.maySlowDownPolling()) ? wait.multipliedBy(factor) : wait);
+		loop.adjustWaits((wait) -> (wait.equals(regular) && this.idleness.maySlowDownPolling())
+				? wait.multipliedBy(factor) : wait);
 		this.idleness.onActive(() -> loop.wake(regular));
 	}
 

@@ -34,9 +34,8 @@ record EndedJob(UUID jobId, @Nullable JobState state, @Nullable UUID newerId, @N
 	private static final SqlStatement FIND_ENDED_JOBS = SqlStatement.load(EndedJob.class, "find-ended-jobs.sql");
 
 	static List<EndedJob> find(SchemaJdbc jdbc, Collection<UUID> jobIds) {
-		return jdbc.query(FIND_ENDED_JOBS,
-				new MapSqlParameterSource("job_ids", SqlArrays.uuid(jobIds)).addValue("max_bytes", HeapShare.MAX_STATEMENT_BYTES),
-				EndedJob::read);
+		return jdbc.query(FIND_ENDED_JOBS, new MapSqlParameterSource("job_ids", SqlArrays.uuid(jobIds))
+			.addValue("max_bytes", HeapShare.MAX_STATEMENT_BYTES), EndedJob::read);
 	}
 
 	private static EndedJob read(ResultSet row, int index) throws SQLException {

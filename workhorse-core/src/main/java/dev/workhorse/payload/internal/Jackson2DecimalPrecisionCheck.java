@@ -32,7 +32,8 @@ public final class Jackson2DecimalPrecisionCheck extends BeanDeserializerModifie
 			Object number = super.deserialize(parser, context);
 			if (number instanceof Double read && parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT)
 					&& parser.getTextLength() > DecimalPrecisionCheck.MAX_EXACT_DOUBLE_DIGITS) {
-				Jackson2DecimalPrecisionCheck.this.precisionCheck.warnIfDigitsLost(parser.currentName(), parser.getText(), read);
+				Jackson2DecimalPrecisionCheck.this.precisionCheck.warnIfDigitsLost(parser.currentName(),
+						parser.getText(), read);
 			}
 			return number;
 		}

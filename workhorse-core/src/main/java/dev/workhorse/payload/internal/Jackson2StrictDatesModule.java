@@ -98,7 +98,8 @@ public final class Jackson2StrictDatesModule extends SimpleModule {
 					? parser.getText() : "";
 			Object value = super.deserialize(parser, context);
 			if (value == null || this.format.isLenient() || !InvalidDateCheck.isDateOrTimeType(handledType())
-					|| InvalidDateCheck.valueMatchesText(text, value, () -> dateFormat(context), (other) -> read(other, context))) {
+					|| InvalidDateCheck.valueMatchesText(text, value, () -> dateFormat(context),
+							(other) -> read(other, context))) {
 				return value;
 			}
 			return context.reportInputMismatch(this, "\"%s\" is not a valid %s", text, handledType().getSimpleName());

@@ -55,9 +55,9 @@ class TypedAnswersTests {
 					""")
 	void refusalNamesTheFieldAndWhatIsExpected(String members, String field, String expected, String found) {
 		String json = json("{'verdict': 'yes', " + members + "}");
-		assertThat(
-				AnswerSchema.fromStoredJson(answers.schema(Refund.class).json()).findProblem(json).map(AnswerProblem::refusal))
-			.hasValueSatisfying((refusal) -> {
+		assertThat(AnswerSchema.fromStoredJson(answers.schema(Refund.class).json())
+			.findProblem(json)
+			.map(AnswerProblem::refusal)).hasValueSatisfying((refusal) -> {
 				assertThat(refusal.field()).isEqualTo(field);
 				assertThat(refusal.bound()).startsWith(expected);
 				assertThat(refusal.found()).isEqualTo(found);

@@ -43,8 +43,10 @@ class HistogramTests {
 	void sumOfTheNumbersIsTheSumOfTheHistograms() {
 		Duration fast = Duration.ofMillis(3);
 		Duration slow = Duration.ofHours(2);
-		BigInteger sum = new BigInteger(of(fast, fast).toDigitString()).add(new BigInteger(of(fast, slow).toDigitString()));
-		assertThat(Histogram.parse(sum.toString()).toDigitString()).isEqualTo(of(fast, fast, fast, slow).toDigitString());
+		BigInteger sum = new BigInteger(of(fast, fast).toDigitString())
+			.add(new BigInteger(of(fast, slow).toDigitString()));
+		assertThat(Histogram.parse(sum.toString()).toDigitString())
+			.isEqualTo(of(fast, fast, fast, slow).toDigitString());
 	}
 
 	@ParameterizedTest

@@ -52,7 +52,8 @@ class DayFieldsTests {
 		assertThat(DayFields.ifBothAreSet(recurrence).describeSkippedMonths(NOW))
 			.contains("runs next on 2027-02-01, 2027-03-01 and 2027-11-01.")
 			.endsWith("use two schedules, '0 */5 6 1 * *' and '0 */5 6 2-31 * MON'");
-		assertThat(fields("2,15,31 * FRI").describeSkippedMonths(NOW)).endsWith("'0 0 6 2,15,31 * *' and '0 0 6 1,3-14,16-30 * FRI'");
+		assertThat(fields("2,15,31 * FRI").describeSkippedMonths(NOW))
+			.endsWith("'0 0 6 2,15,31 * *' and '0 0 6 1,3-14,16-30 * FRI'");
 	}
 
 	@Test

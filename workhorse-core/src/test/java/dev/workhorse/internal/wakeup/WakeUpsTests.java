@@ -47,7 +47,8 @@ class WakeUpsTests {
 	void hintsForAllNodesGoToOtherNodesFirst() {
 		assertCalls(() -> this.wakeUps.announceDueJob("q", 0), "others.announceReady", "queues.onReady");
 		assertCalls(() -> this.wakeUps.broadcastKeyBelowLimit("q", "key"), "others.announceReady", "queues.onFreed");
-		assertCalls(() -> this.wakeUps.jobsRemovedFromQueues(ScanHint.WHOLE_QUEUE), "others.announceRemoved", "queues.onRemoved");
+		assertCalls(() -> this.wakeUps.jobsRemovedFromQueues(ScanHint.WHOLE_QUEUE), "others.announceRemoved",
+				"queues.onRemoved");
 		assertCalls(this.wakeUps::jobSignalled, "others.announceSignal", "queues.onScheduled");
 		assertCalls(this.wakeUps::dependenciesChanged, "others.announceSignal", "queues.onScheduled");
 		assertCalls(this.wakeUps::pauseChanged, "others.announceSignal", "queues.onPauseChange");

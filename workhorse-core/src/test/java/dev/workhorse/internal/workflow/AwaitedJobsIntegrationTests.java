@@ -42,9 +42,11 @@ class AwaitedJobsIntegrationTests {
 	private UUID jobWithALargeResult() {
 		UUID job = database.queue().enqueue("work", "");
 		database.jdbc().update("delete from workhorse.job_run where job_id = ?", job);
-		database.jdbc().update("""
-				insert into workhorse.job_outcome (job_id, state, attempt, finished_at, result)
-				values (?, 'succeeded', 1, clock_timestamp(), to_jsonb(repeat('x', ?)))""", job, HeapShare.MAX_STATEMENT_BYTES);
+		database.jdbc()
+			.update("""
+					insert into workhorse.job_outcome (job_id, state, attempt, finished_at, result)
+					values (?, 'succeeded', 1, clock_timestamp(), to_jsonb(repeat('x', ?)))""", job,
+					HeapShare.MAX_STATEMENT_BYTES);
 		return job;
 	}
 

@@ -108,7 +108,8 @@ final class Boot3HealthIndicator<T> implements FactoryBean<T> {
 		@Override
 		public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 			hints.proxies().registerJdkProxy(TypeReference.of(INDICATOR_CLASS_NAME));
-			for (String type : new String[] { INDICATOR_CLASS_NAME, HEALTH_CLASS_NAME, HEALTH_CLASS_NAME + "$Builder" }) {
+			for (String type : new String[] { INDICATOR_CLASS_NAME, HEALTH_CLASS_NAME,
+					HEALTH_CLASS_NAME + "$Builder" }) {
 				hints.reflection().registerType(TypeReference.of(type), MemberCategory.INVOKE_PUBLIC_METHODS);
 			}
 		}

@@ -41,13 +41,17 @@ final class IssueDetails {
 		}
 		details.accept("issueCount", this.issues.size());
 		details.accept("issues",
-				this.issues.stream().limit(MAX_ISSUES).map((each) -> prefixWithStoreName(each, describe(each.issue()))).toList());
+				this.issues.stream()
+					.limit(MAX_ISSUES)
+					.map((each) -> prefixWithStoreName(each, describe(each.issue())))
+					.toList());
 		details.accept("unhandledTypes", this.issues.stream().flatMap(IssueDetails::unhandledTypes).toList());
 		details.accept("pausedQueues", describeIssuesOfType(QueuePause.class, IssueDetails::describe).toList());
-		details.accept("recurringJobs", describeRecurringJobIssues().limit(MAX_RECURRING_JOBS * countStoresWithIssues()).toList());
-		details.accept("vacuumHeldBackBy",
-				describeIssuesOfType(VacuumBlocker.class, (blocker) -> blocker.description() + " since " + blocker.since())
-					.toList());
+		details.accept("recurringJobs",
+				describeRecurringJobIssues().limit(MAX_RECURRING_JOBS * countStoresWithIssues()).toList());
+		details.accept("vacuumHeldBackBy", describeIssuesOfType(VacuumBlocker.class,
+				(blocker) -> blocker.description() + " since " + blocker.since())
+			.toList());
 	}
 
 	private long countStoresWithIssues() {
@@ -56,7 +60,11 @@ final class IssueDetails {
 
 	private <T> Stream<String> describeIssuesOfType(Class<T> type, Function<T, String> describe) {
 		return this.issues.stream()
-			.flatMap((each) -> each.issue().details(type).map(describe).map((text) -> prefixWithStoreName(each, text)).stream());
+			.flatMap((each) -> each.issue()
+				.details(type)
+				.map(describe)
+				.map((text) -> prefixWithStoreName(each, text))
+				.stream());
 	}
 
 	private Stream<String> describeRecurringJobIssues() {

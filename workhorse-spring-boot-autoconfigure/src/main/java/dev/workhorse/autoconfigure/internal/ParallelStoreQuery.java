@@ -88,7 +88,8 @@ public final class ParallelStoreQuery<T> {
 	private synchronized Map<String, StoreQuery<T>> queryAllStores() {
 		List<StoreStatus> stores = this.workhorse.stores();
 		this.latestQueryByStore.keySet().retainAll(stores.stream().map(StoreStatus::name).collect(Collectors.toSet()));
-		this.executorByDatabase.keySet().retainAll(stores.stream().map(StoreStatus::dataSource).collect(Collectors.toSet()));
+		this.executorByDatabase.keySet()
+			.retainAll(stores.stream().map(StoreStatus::dataSource).collect(Collectors.toSet()));
 		Map<String, StoreQuery<T>> asked = new HashMap<>();
 		for (StoreStatus store : stores) {
 			if (!store.isStarting() && store.problem() == null) {
@@ -107,10 +108,9 @@ public final class ParallelStoreQuery<T> {
 
 	private StoreQuery<T> startQuery(StoreStatus store, @Nullable StoreQuery<T> before) {
 		Answer<T> previous = (before != null) ? before.await(Duration.ZERO) : null;
-		return new StoreQuery<>(System.nanoTime(), previous,
-				CompletableFuture.supplyAsync(
-						() -> new Answer<>(this.workhorse.inStore(store.name(), this.query), Instant.now(), false),
-						this.executorByDatabase.computeIfAbsent(store.dataSource(), (database) -> newDatabaseExecutor())));
+		return new StoreQuery<>(System.nanoTime(), previous, CompletableFuture.supplyAsync(
+				() -> new Answer<>(this.workhorse.inStore(store.name(), this.query), Instant.now(), false),
+				this.executorByDatabase.computeIfAbsent(store.dataSource(), (database) -> newDatabaseExecutor())));
 	}
 
 	// The threads end when they are idle, so the executor never has to be shut down.

@@ -27,7 +27,8 @@ import org.springframework.util.StringUtils;
 final class AttemptLogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
 		implements WorkhorseInterceptor, DisposableBean {
 
-	private static final DateTimeFormatter TIME_FORMAT = DateTimeFormatter.ofPattern("HH:mm:ss.SSSX").withZone(ZoneOffset.UTC);
+	private static final DateTimeFormatter TIME_FORMAT = DateTimeFormatter.ofPattern("HH:mm:ss.SSSX")
+		.withZone(ZoneOffset.UTC);
 
 	private final Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
 

@@ -294,11 +294,12 @@ final class JobGauges {
 	 * @param tags the tags for its gauges; the figures of stores with the same tags are
 	 * added up
 	 */
-	record StoreSnapshot(JobStatistics statistics, Map<String, Long> retrying, boolean deadLettersCapped, List<Issue> issues,
-			Instant now, Tags tags) {
+	record StoreSnapshot(JobStatistics statistics, Map<String, Long> retrying, boolean deadLettersCapped,
+			List<Issue> issues, Instant now, Tags tags) {
 
 		StoreSnapshot with(List<Issue> issues, Duration age, Tags tags) {
-			return new StoreSnapshot(this.statistics, this.retrying, this.deadLettersCapped, issues, this.now.plus(age), tags);
+			return new StoreSnapshot(this.statistics, this.retrying, this.deadLettersCapped, issues, this.now.plus(age),
+					tags);
 		}
 
 		<T> List<T> details(Class<T> type) {

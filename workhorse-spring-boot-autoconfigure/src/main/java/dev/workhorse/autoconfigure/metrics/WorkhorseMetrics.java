@@ -68,8 +68,9 @@ final class WorkhorseMetrics implements WorkhorseListener {
 	}
 
 	private void incrementCounter(String name, String description, EnqueueDecided decided) {
-		incrementCounter(name, description, 1, "mode", decided.mode().label(), "outcome", decided.outcome().label(), "queue",
-				this.queueTagNames.tagValueFor(decided.queue()), "type", this.typeTagNames.tagValueFor(decided.type()));
+		incrementCounter(name, description, 1, "mode", decided.mode().label(), "outcome", decided.outcome().label(),
+				"queue", this.queueTagNames.tagValueFor(decided.queue()), "type",
+				this.typeTagNames.tagValueFor(decided.type()));
 	}
 
 	@Override
@@ -98,8 +99,8 @@ final class WorkhorseMetrics implements WorkhorseListener {
 	@Override
 	public void onOccurrence(OccurrenceDecided decided) {
 		String type = this.typeTagNames.tagValueFor(decided.type());
-		incrementCounter("workhorse.occurrences", "Runs of recurring jobs that were due", 1, "outcome", decided.outcome().label(),
-				"queue", this.queueTagNames.tagValueFor(decided.queue()), "type", type);
+		incrementCounter("workhorse.occurrences", "Runs of recurring jobs that were due", 1, "outcome",
+				decided.outcome().label(), "queue", this.queueTagNames.tagValueFor(decided.queue()), "type", type);
 		timer("workhorse.occurrences.late", "How long recurring jobs had been due when their job was created", "queue",
 				this.queueTagNames.tagValueFor(decided.queue()), "type", type)
 			.record(decided.late());
@@ -137,8 +138,8 @@ final class WorkhorseMetrics implements WorkhorseListener {
 
 	@Override
 	public void onPostponement(AttemptEnded ended) {
-		incrementCounter("workhorse.postponements", "Jobs postponed without using an attempt", 1, "queue", ended.queue(), "type",
-				ended.type());
+		incrementCounter("workhorse.postponements", "Jobs postponed without using an attempt", 1, "queue",
+				ended.queue(), "type", ended.type());
 	}
 
 	@Override

@@ -50,7 +50,8 @@ final class IdempotencyProblemAdvice {
 
 	@ExceptionHandler
 	ResponseEntity<ProblemDetail> handleReusedKey(EnqueueIdempotencyConflictException ex, HttpServletRequest request,
-			@RequestAttribute(name = IdempotencyArgumentResolver.IDEMPOTENCY_ATTRIBUTE, required = false) @Nullable Idempotency key) {
+			@RequestAttribute(name = IdempotencyArgumentResolver.IDEMPOTENCY_ATTRIBUTE,
+					required = false) @Nullable Idempotency key) {
 		if (key == null || !key.key().preview().equals(ex.keyPreview())) {
 			throw ex;
 		}
@@ -66,7 +67,8 @@ final class IdempotencyProblemAdvice {
 
 	@ExceptionHandler
 	ResponseEntity<ProblemDetail> handleBusyKey(EnqueueKeyBusyException ex, HttpServletRequest request,
-			@RequestAttribute(name = IdempotencyArgumentResolver.IDEMPOTENCY_ATTRIBUTE, required = false) @Nullable Idempotency key) {
+			@RequestAttribute(name = IdempotencyArgumentResolver.IDEMPOTENCY_ATTRIBUTE,
+					required = false) @Nullable Idempotency key) {
 		if (key == null) {
 			throw ex;
 		}
@@ -81,7 +83,8 @@ final class IdempotencyProblemAdvice {
 	 */
 	@ExceptionHandler
 	ResponseEntity<ProblemDetail> handleSerializationFailure(ConcurrencyFailureException ex, HttpServletRequest request,
-			@RequestAttribute(name = IdempotencyArgumentResolver.IDEMPOTENCY_ATTRIBUTE, required = false) @Nullable Idempotency key) {
+			@RequestAttribute(name = IdempotencyArgumentResolver.IDEMPOTENCY_ATTRIBUTE,
+					required = false) @Nullable Idempotency key) {
 		if (key == null || !(ex.getRootCause() instanceof SQLException cause)
 				|| !SERIALIZATION_FAILURE.equals(cause.getSQLState())) {
 			throw ex;

@@ -40,7 +40,8 @@ final class IdempotencyProblemResolver extends ExceptionHandlerExceptionResolver
 	 * {@code @ExceptionHandler} methods.
 	 */
 	@SuppressWarnings("UnnecessaryMethodReference")
-	static void insertBeforeStandardResolver(IdempotencyProblemAdvice advice, List<HandlerExceptionResolver> resolvers) {
+	static void insertBeforeStandardResolver(IdempotencyProblemAdvice advice,
+			List<HandlerExceptionResolver> resolvers) {
 		for (int i = 0; i < resolvers.size(); i++) {
 			if (resolvers.get(i) instanceof ExceptionHandlerExceptionResolver standard) {
 				// Add a method reference instead of the instance, so that code which

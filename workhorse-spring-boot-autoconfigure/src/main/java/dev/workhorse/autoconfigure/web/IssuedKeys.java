@@ -27,7 +27,8 @@ final class IssuedKeys {
 	 * look up its request.
 	 */
 	EnqueueKey createTrackedCopy(EnqueueKey key, KeyOrigin origin) {
-		for (Reference<?> gone = this.garbageCollectedKeys.poll(); gone != null; gone = this.garbageCollectedKeys.poll()) {
+		for (Reference<?> gone = this.garbageCollectedKeys.poll(); gone != null; gone = this.garbageCollectedKeys
+			.poll()) {
 			this.originsByKeyIdentity.remove(gone);
 		}
 		// Copy the string, because servers reuse one instance for equal headers of
@@ -53,7 +54,8 @@ final class IssuedKeys {
 		@Override
 		public boolean equals(@Nullable Object other) {
 			Object text = get();
-			return this == other || (text != null && other instanceof WeakIdentityReference identity && identity.refersTo(text));
+			return this == other
+					|| (text != null && other instanceof WeakIdentityReference identity && identity.refersTo(text));
 		}
 
 		@Override

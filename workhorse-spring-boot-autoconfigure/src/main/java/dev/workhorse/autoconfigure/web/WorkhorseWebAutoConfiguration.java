@@ -38,7 +38,8 @@ public final class WorkhorseWebAutoConfiguration {
 
 			@Override
 			public void extendHandlerExceptionResolvers(List<HandlerExceptionResolver> resolvers) {
-				problems.ifAvailable((advice) -> IdempotencyProblemResolver.insertBeforeStandardResolver(advice, resolvers));
+				problems.ifAvailable(
+						(advice) -> IdempotencyProblemResolver.insertBeforeStandardResolver(advice, resolvers));
 			}
 
 		};

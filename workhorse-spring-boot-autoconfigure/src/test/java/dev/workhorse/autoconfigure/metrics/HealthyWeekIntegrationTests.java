@@ -275,8 +275,8 @@ class HealthyWeekIntegrationTests {
 	private void look() {
 		finishWhatCanRun();
 		Instant now = now();
-		this.issues = new Excerpt<>(this.allIssues.readAndCache().issues().stream().map(AllIssues.StoreIssue::issue).toList(),
-				false);
+		this.issues = new Excerpt<>(
+				this.allIssues.readAndCache().issues().stream().map(AllIssues.StoreIssue::issue).toList(), false);
 		this.issues.items()
 			.forEach((issue) -> this.seen.add((issue.isError() ? "error: " : "warning: ") + issue.summary()));
 		this.alerts.evaluate(scrape(), now);

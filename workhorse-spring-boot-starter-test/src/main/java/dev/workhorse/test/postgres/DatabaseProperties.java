@@ -37,14 +37,16 @@ final class DatabaseProperties {
 
 	/**
 	 * Create the properties.
-	 * @param usesMigrationTool whether Flyway or Liquibase creates the application's tables
+	 * @param usesMigrationTool whether Flyway or Liquibase creates the application's
+	 * tables
 	 */
 	DatabaseProperties(Environment environment, String url, boolean newDatabase, boolean usesMigrationTool) {
 		this.environment = environment;
 		this.url = url;
 		this.newDatabase = newDatabase;
 		this.usesMigrationTool = usesMigrationTool;
-		this.replacesInMemoryDatabase = configuredValue("spring.datasource.url").matches("|jdbc:(h2|hsqldb|derby):mem.*");
+		this.replacesInMemoryDatabase = configuredValue("spring.datasource.url")
+			.matches("|jdbc:(h2|hsqldb|derby):mem.*");
 	}
 
 	/**
@@ -87,8 +89,10 @@ final class DatabaseProperties {
 				properties.put(mode, (this.newDatabase) ? "always" : "never");
 			}
 		}
-		String name = (configuredValue(HIBERNATE_DDL_AUTO_PROPERTY).isEmpty()) ? DDL_AUTO_PROPERTY : HIBERNATE_DDL_AUTO_PROPERTY;
-		if (configuredValue(name).startsWith("create") || (configuredValue(name).isEmpty() && !this.usesMigrationTool)) {
+		String name = (configuredValue(HIBERNATE_DDL_AUTO_PROPERTY).isEmpty()) ? DDL_AUTO_PROPERTY
+				: HIBERNATE_DDL_AUTO_PROPERTY;
+		if (configuredValue(name).startsWith("create")
+				|| (configuredValue(name).isEmpty() && !this.usesMigrationTool)) {
 			properties.put(name, (this.newDatabase) ? "create" : "update");
 		}
 	}

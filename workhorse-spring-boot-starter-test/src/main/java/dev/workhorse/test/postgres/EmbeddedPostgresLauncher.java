@@ -67,7 +67,8 @@ final class EmbeddedPostgresLauncher implements BeanFactoryPostProcessor, SmartI
 		this.server = server;
 		DatabaseProperties properties = new DatabaseProperties(this.environment, server.jdbcUrl(), server.isNew(),
 				migrated);
-		this.environment.getPropertySources().addFirst(new MapPropertySource(BEAN_NAME, properties.overridingProperties()));
+		this.environment.getPropertySources()
+			.addFirst(new MapPropertySource(BEAN_NAME, properties.overridingProperties()));
 		logger.info("Started an embedded PostgreSQL with {} data in {}. To connect, run: {}",
 				(server.isNew()) ? "new" : "the existing", server.dataDirectory(), server.psqlCommand());
 		if (!server.isNew() && properties.replacesInMemoryDatabase()) {
@@ -103,12 +104,13 @@ final class EmbeddedPostgresLauncher implements BeanFactoryPostProcessor, SmartI
 	}
 
 	private LocalServer start() {
-		Path directory = Path.of(this.environment.getProperty(DIRECTORY_PROPERTY, ".embedded-postgres")).toAbsolutePath();
+		Path directory = Path.of(this.environment.getProperty(DIRECTORY_PROPERTY, ".embedded-postgres"))
+			.toAbsolutePath();
 		try {
 			ServerHome home = ServerHome.open(directory);
 			PostgresBinaries binaries = PostgresBinaries.unpack(home.path());
-			return LocalServer.start(binaries,
-					(this.environment.containsProperty(TEST_SCHEMA_PROPERTY)) ? home.lockForTest() : home.lockForDevelopment());
+			return LocalServer.start(binaries, (this.environment.containsProperty(TEST_SCHEMA_PROPERTY))
+					? home.lockForTest() : home.lockForDevelopment());
 		}
 		catch (IOException ex) {
 			throw new StartupException("The embedded PostgreSQL did not start in %s: %s".formatted(directory, ex),

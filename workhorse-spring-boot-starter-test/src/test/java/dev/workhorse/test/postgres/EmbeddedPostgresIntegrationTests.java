@@ -54,8 +54,8 @@ class EmbeddedPostgresIntegrationTests {
 		this.application = new ApplicationContextRunner().withUserConfiguration(EmbeddedPostgresConfiguration.class)
 			.withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class,
 					DataSourceInitializationAutoConfiguration.class, JdbcTemplateAutoConfiguration.class))
-			.withPropertyValues(EmbeddedPostgresLauncher.DIRECTORY_PROPERTY + "=" + home, "spring.datasource.hikari.username=sa",
-					"spring.datasource.hikari.maximum-pool-size=1",
+			.withPropertyValues(EmbeddedPostgresLauncher.DIRECTORY_PROPERTY + "=" + home,
+					"spring.datasource.hikari.username=sa", "spring.datasource.hikari.maximum-pool-size=1",
 					"spring.sql.init.schema-locations=file:" + this.script);
 	}
 
@@ -171,7 +171,8 @@ class EmbeddedPostgresIntegrationTests {
 
 	@Test
 	void directoryWithOtherFilesIsLeftAlone() {
-		assertFails(this.application.withPropertyValues(EmbeddedPostgresLauncher.DIRECTORY_PROPERTY + "=" + this.project),
+		assertFails(
+				this.application.withPropertyValues(EmbeddedPostgresLauncher.DIRECTORY_PROPERTY + "=" + this.project),
 				"has other files");
 		assertThat(this.project.toFile().list()).containsExactly("schema.sql");
 	}

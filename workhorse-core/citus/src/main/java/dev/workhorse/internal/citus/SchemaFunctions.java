@@ -69,8 +69,9 @@ final class SchemaFunctions {
 	Set<String> containingOrCalling(String regex) {
 		// Overloaded functions share a name, so concatenate their code.
 		Map<String, String> code = this.functions.stream()
-			.collect(Collectors.toMap(StoredFunction::name, (function) -> SqlText.withoutComments(function.definition()),
-					(first, second) -> first + "\n" + second));
+			.collect(
+					Collectors.toMap(StoredFunction::name, (function) -> SqlText.withoutComments(function.definition()),
+							(first, second) -> first + "\n" + second));
 		Set<String> names = new HashSet<>();
 		Set<String> found = functionsMatching(regex, code);
 		while (names.addAll(found)) {

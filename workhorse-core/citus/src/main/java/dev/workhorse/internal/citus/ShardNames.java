@@ -46,7 +46,8 @@ final class ShardNames {
 	 * @param shardNamesByTable the qualified name of each table's shard
 	 * @param viewDefinitionsByName the query of each view
 	 */
-	ShardNames(String schema, Map<String, String> shardNamesByTable, Map<String, String> viewDefinitionsByName, SchemaFunctions functions) {
+	ShardNames(String schema, Map<String, String> shardNamesByTable, Map<String, String> viewDefinitionsByName,
+			SchemaFunctions functions) {
 		this.schemaPrefix = SchemaName.quoteIfKeyword(schema) + ".";
 		this.shardNamesByTable = shardNamesByTable;
 		this.viewDefinitionsByName = viewDefinitionsByName;
@@ -104,7 +105,8 @@ final class ShardNames {
 		if (view != null) {
 			return "(" + rewriteFunctionBody(view) + ")";
 		}
-		return this.shardNamesByTable.getOrDefault(name, isCopied(name) ? generatedFunctionName(name) : this.schemaPrefix + name);
+		return this.shardNamesByTable.getOrDefault(name,
+				isCopied(name) ? generatedFunctionName(name) : this.schemaPrefix + name);
 	}
 
 }

@@ -47,7 +47,8 @@ final class FixtureTemplate extends JdbcTemplate {
 
 	@Override
 	public int update(String sql, PreparedStatementSetter values) {
-		return goesToShard(sql) ? this.owner.update(this.names.rewriteStatement(sql), values) : super.update(sql, values);
+		return goesToShard(sql) ? this.owner.update(this.names.rewriteStatement(sql), values)
+				: super.update(sql, values);
 	}
 
 	@Override

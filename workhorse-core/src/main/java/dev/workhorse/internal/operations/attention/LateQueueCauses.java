@@ -49,7 +49,8 @@ final class LateQueueCauses {
 				(row, index) -> Map.entry(row.getString("queue"),
 						oldest.getOrDefault(row.getString("queue"), row.getObject("job_id", UUID.class))));
 		Map<UUID, List<JobHold>> found = jobs.holds(first.stream().map(Map.Entry::getValue).toList());
-		first.forEach((job) -> this.blockedReasonsByQueue.put(job.getKey(), found.getOrDefault(job.getValue(), List.of())));
+		first.forEach(
+				(job) -> this.blockedReasonsByQueue.put(job.getKey(), found.getOrDefault(job.getValue(), List.of())));
 	}
 
 	List<JobHold> blockedReasons(String queue) {
@@ -68,7 +69,8 @@ final class LateQueueCauses {
 	private @Nullable String nextStep(String queue, JobHold reason) {
 		return switch (reason.kind()) {
 			case "rate-limit" -> adviceForExhaustedRate(reason, this.jobs.limits(queue).effective().rate());
-			case "rate-limit-per-key" -> adviceForExhaustedRate(reason, this.jobs.limits(queue).effective().ratePerKey());
+			case "rate-limit-per-key" ->
+				adviceForExhaustedRate(reason, this.jobs.limits(queue).effective().ratePerKey());
 			case "total-concurrency", "concurrency-per-key" ->
 				NextStep.LIMIT_REACHED.text(reason.kind(), reason.limit());
 			case "ordered" -> NextStep.ORDERED.text(reason.jobId());

@@ -32,7 +32,8 @@ final class MissingHandlers {
 		String type = unhandled.type();
 		List<WorkerNode> handling = nodesHandling(type);
 		if (handling.isEmpty()) {
-			return closestKnownName(type, this.liveNodes.stream().map(WorkerNode::types)).map(NextStep.MISSPELT_TYPE::text)
+			return closestKnownName(type, this.liveNodes.stream().map(WorkerNode::types))
+				.map(NextStep.MISSPELT_TYPE::text)
 				.orElse(NextStep.NO_HANDLER.text());
 		}
 		String queue = unhandled.queue();

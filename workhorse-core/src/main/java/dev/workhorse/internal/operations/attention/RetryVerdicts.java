@@ -47,8 +47,8 @@ final class RetryVerdicts {
 	private final List<ErrorGroup> groupsWithFewSuccesses;
 
 	/**
-	 * The groups in {@link #groupsWithFewSuccesses} whose jobs have only been postponed, for a
-	 * long time, and whose job type has no recent success.
+	 * The groups in {@link #groupsWithFewSuccesses} whose jobs have only been postponed,
+	 * for a long time, and whose job type has no recent success.
 	 */
 	private final List<ErrorGroup> postponedGroupsWithoutSuccess;
 

@@ -74,7 +74,8 @@ public final class QueueOverrides {
 			throw new InvalidRequestException("concurrencyPerKey", "1 or unset in an ordered queue", perKey.toString());
 		}
 		String json = (limits.equals(QueueLimits.none())) ? null : LimitsJson.write(limits).toString();
-		boolean changed = this.transaction.writeAndReportIfChanged("override the limits of a queue", OVERRIDE_QUEUE_LIMITS,
+		boolean changed = this.transaction.writeAndReportIfChanged("override the limits of a queue",
+				OVERRIDE_QUEUE_LIMITS,
 				AuditValues.of(audit)
 					.addValue("queue", Bounds.name("queue", queue))
 					.addValue("limits", json, Types.VARCHAR));

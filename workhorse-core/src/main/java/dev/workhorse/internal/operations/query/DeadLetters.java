@@ -85,15 +85,16 @@ public final class DeadLetters {
 				rows.size() >= Bounds.MAX_PAGE || rows.get(0).capped());
 	}
 
-	private static MapSqlParameterSource groupingParameters(DeadLetterFilter filter, boolean byCause, boolean onlyCauses) {
+	private static MapSqlParameterSource groupingParameters(DeadLetterFilter filter, boolean byCause,
+			boolean onlyCauses) {
 		return addFilterParameters(new MapSqlParameterSource("max_scanned", ListedRow.MAX_SCANNED_ROWS), filter)
 			.addValue("by_cause", byCause)
 			.addValue("only_causes", onlyCauses);
 	}
 
 	public boolean areCountsCapped(DeadLetterFilter filter) {
-		MapSqlParameterSource values = addFilterParameters(new MapSqlParameterSource("max_scanned", ListedRow.MAX_SCANNED_ROWS),
-				filter);
+		MapSqlParameterSource values = addFilterParameters(
+				new MapSqlParameterSource("max_scanned", ListedRow.MAX_SCANNED_ROWS), filter);
 		return !this.transaction.query(FIND_UNCOUNTED_LETTER, values, (row, index) -> true).isEmpty();
 	}
 

@@ -29,12 +29,10 @@ final class ErrorGroups {
 	}
 
 	static Excerpt<ErrorGroup> groupRetryingJobs(CallerTransaction transaction) {
-		List<Row> rows = transaction
-			.queryMany(
-					GROUP_RETRYING_JOBS, new MapSqlParameterSource("max_scanned", ListedRow.MAX_SCANNED_ROWS), (row,
-							index) -> new Row(readGroup(row, SqlValues.instantOrNull(row, "next_attempt_at"),
-									failuresPerMinute(row), 0, row.getLong("postponements")),
-									row.getBoolean("capped")));
+		List<Row> rows = transaction.queryMany(GROUP_RETRYING_JOBS,
+				new MapSqlParameterSource("max_scanned", ListedRow.MAX_SCANNED_ROWS),
+				(row, index) -> new Row(readGroup(row, SqlValues.instantOrNull(row, "next_attempt_at"),
+						failuresPerMinute(row), 0, row.getLong("postponements")), row.getBoolean("capped")));
 		return new Excerpt<>(rows.stream().map(Row::group).toList(), rows.stream().anyMatch(Row::capped));
 	}
 

@@ -49,7 +49,8 @@ final class JobHistory {
 	}
 
 	Excerpt<JobStep> latestSteps(int max, boolean withChildren) {
-		return keepLastRows(max, steps(jobParameters(max + 1L).addValue("with_children", withChildren).addValue("latest", true)));
+		return keepLastRows(max,
+				steps(jobParameters(max + 1L).addValue("with_children", withChildren).addValue("latest", true)));
 	}
 
 	private List<JobStep> steps(MapSqlParameterSource values) {

@@ -29,7 +29,9 @@ public final class SentSignals {
 
 	public Page<SentSignal> list(UUID jobId, @Nullable String after, int max) {
 		List<Row> rows = this.transaction.query(LIST_SENT_SIGNALS,
-				ListedRow.pageParameters(after, max).addValue("job_id", jobId).addValue("max_bytes", HeapShare.MAX_PAGE_BYTES),
+				ListedRow.pageParameters(after, max)
+					.addValue("job_id", jobId)
+					.addValue("max_bytes", HeapShare.MAX_PAGE_BYTES),
 				(row, index) -> new Row(read(row), row.getBoolean("fills_page")));
 		return ListedRow.page(rows.stream().map(Row::signal).toList(),
 				(rows.stream().anyMatch(Row::fillsPage)) ? rows.size() : max);

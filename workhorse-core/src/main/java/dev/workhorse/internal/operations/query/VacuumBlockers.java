@@ -44,8 +44,8 @@ public final class VacuumBlockers {
 		}
 		return this.transaction
 			.<VacuumBlocker>query(FIND_VACUUM_BLOCKER, new MapSqlParameterSource(),
-					(row, index) -> new FoundBlocker(row.getString("kind"), PrintableText.of(row.getString("description")),
-							SqlValues.instant(row, "since")))
+					(row, index) -> new FoundBlocker(row.getString("kind"),
+							PrintableText.of(row.getString("description")), SqlValues.instant(row, "since")))
 			.stream()
 			.findFirst();
 	}

@@ -39,8 +39,8 @@ public final class WorkflowGraphs {
 	 */
 	private static final int MAX_ROWS = 50_000;
 
-	private static final List<String> STATES_WORST_FIRST = List.of("failed", "retrying", "running", "ready", "scheduled",
-			"waiting", "cancelled", "removed", "succeeded");
+	private static final List<String> STATES_WORST_FIRST = List.of("failed", "retrying", "running", "ready",
+			"scheduled", "waiting", "cancelled", "removed", "succeeded");
 
 	private final WorkflowJobs jobs;
 
@@ -54,7 +54,8 @@ public final class WorkflowGraphs {
 	}
 
 	public WorkflowGraphs(CallerTransaction transaction,
-			Function<Collection<UUID>, Map<UUID, List<JobHold>>> blockedReasons, int maxWalkedJobsAndLinks, int maxRows) {
+			Function<Collection<UUID>, Map<UUID, List<JobHold>>> blockedReasons, int maxWalkedJobsAndLinks,
+			int maxRows) {
 		this.jobs = new WorkflowJobs(transaction, blockedReasons);
 		this.maxWalkedJobsAndLinks = maxWalkedJobsAndLinks;
 		this.maxRows = maxRows;
@@ -92,11 +93,15 @@ public final class WorkflowGraphs {
 				indexes.put(vertex, i);
 			}
 		}
-		Map<UUID, WorkflowJob> firsts = this.jobs
-			.describe(folds.stream().flatMap((fold) -> groupVerticesByState(fold).stream()).map((part) -> part.get(0).id).toList());
+		Map<UUID, WorkflowJob> firsts = this.jobs.describe(folds.stream()
+			.flatMap((fold) -> groupVerticesByState(fold).stream())
+			.map((part) -> part.get(0).id)
+			.toList());
 		List<WorkflowGraph.Node> nodes = new ArrayList<>();
 		for (MergedNode fold : folds) {
-			List<WorkflowGraph.Part> parts = groupVerticesByState(fold).stream().map((part) -> part(part, firsts)).toList();
+			List<WorkflowGraph.Part> parts = groupVerticesByState(fold).stream()
+				.map((part) -> part(part, firsts))
+				.toList();
 			nodes.add(new Node(fold.stage(), edges(fold, nodes.size(), indexes), parts,
 					fold.common((vertex) -> vertex.type), fold.common((vertex) -> vertex.groupId),
 					fold.common((vertex) -> vertex.parentId), fold.steps(),

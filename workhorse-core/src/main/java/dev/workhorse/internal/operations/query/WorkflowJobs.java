@@ -63,8 +63,8 @@ final class WorkflowJobs {
 	 * its work whatever the planner estimates.
 	 */
 	<T> List<T> query(SqlStatement statement, MapSqlParameterSource values, RowMapper<T> row) {
-		return this.transaction.execute(
-				(session) -> session.with(Settings.WORKER_PLANNER_SETTINGS, () -> session.jdbc().query(statement, values, row)));
+		return this.transaction.execute((session) -> session.with(Settings.WORKER_PLANNER_SETTINGS,
+				() -> session.jdbc().query(statement, values, row)));
 	}
 
 	Map<UUID, List<JobHold>> blockedReasons(Collection<UUID> jobIds) {

@@ -37,8 +37,8 @@ final class RecoveryLock {
 
 	/**
 	 * Lock jobs and their ancestors until the session's transaction ends, and run a
-	 * recovery. If the recovery {@link #lockMoreJobs adds} a job that another transaction has
-	 * locked, roll back, wait for that job, and run the recovery again.
+	 * recovery. If the recovery {@link #lockMoreJobs adds} a job that another transaction
+	 * has locked, roll back, wait for that job, and run the recovery again.
 	 */
 	static <T> T runWithJobsLocked(Session session, List<UUID> jobIds, Function<RecoveryLock, T> recovery) {
 		session.begin();

@@ -70,7 +70,8 @@ public final class Redrives {
 	 */
 	public List<UUID> redriveSlice(Session session, List<UUID> jobIds, String requestId, Audit audit) {
 		List<KeyDigest> requests = jobIds.stream()
-			.map((jobId) -> this.hasher.digest(KeySpace.REDRIVE, new EnqueueKey(REQUEST_KEY_SCOPE, requestId + "/" + jobId)))
+			.map((jobId) -> this.hasher.digest(KeySpace.REDRIVE,
+					new EnqueueKey(REQUEST_KEY_SCOPE, requestId + "/" + jobId)))
 			.toList();
 		MapSqlParameterSource values = redriveParameters(jobIds, requests, audit).addValue("in_bulk", true);
 		return RecoveryLock.runWithJobsLocked(session, jobIds,
@@ -83,13 +84,14 @@ public final class Redrives {
 	public Redrive redrive(UUID jobId, String requestId, Audit audit) {
 		EnqueueKey request = new EnqueueKey(REQUEST_KEY_SCOPE, Bounds.key("requestId", requestId));
 		KeyDigest digest = this.hasher.digest(KeySpace.REDRIVE, request);
-		MapSqlParameterSource values = redriveParameters(List.of(jobId), List.of(digest), audit).addValue("in_bulk", false);
-		RedriveResult answer = this.transaction.writeMany("redrive a job", (session) -> RecoveryLock.runWithJobsLocked(session,
-				List.of(jobId), (lock) -> redriveUntilConclusive(session, jobId, values)));
+		MapSqlParameterSource values = redriveParameters(List.of(jobId), List.of(digest), audit).addValue("in_bulk",
+				false);
+		RedriveResult answer = this.transaction.writeMany("redrive a job", (session) -> RecoveryLock
+			.runWithJobsLocked(session, List.of(jobId), (lock) -> redriveUntilConclusive(session, jobId, values)));
 		UUID job = Objects.requireNonNull(answer.job());
 		if (!jobId.equals(answer.redriveOf())) {
-			throw new EnqueueIdempotencyConflictException(new Conflict(REQUEST_KEY_SCOPE, request.preview(), digest.text(),
-					request.length(), job, List.of("jobId"), List.of()), null);
+			throw new EnqueueIdempotencyConflictException(new Conflict(REQUEST_KEY_SCOPE, request.preview(),
+					digest.text(), request.length(), job, List.of("jobId"), List.of()), null);
 		}
 		return new Redrive(job, answer.created());
 	}

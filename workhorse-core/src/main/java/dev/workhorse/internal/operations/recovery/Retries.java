@@ -63,16 +63,18 @@ public final class Retries {
 	public Retry retry(UUID jobId, String requestId, Audit audit) {
 		Request request = request(requestId, audit);
 		List<UUID> named = List.of(jobId);
-		return this.transaction.writeMany("retry a job", (session) -> RecoveryLock.runWithJobsLocked(session, named, (lock) -> {
-			JobRetryState state = readRetryStates(session.jdbc(), named, request, false).get(0);
-			if (state.repeated()) {
-				return new RetryResult(List.of());
-			}
-			state.requireDeadLetter();
-			List<UUID> group = lockJobsRetriedTogether(session.jdbc(), lock, named, (state.dismissed()) ? jobId : NO_JOB_ID);
-			makeLiveAgain(session, group, request);
-			return new RetryResult(group);
-		}));
+		return this.transaction.writeMany("retry a job",
+				(session) -> RecoveryLock.runWithJobsLocked(session, named, (lock) -> {
+					JobRetryState state = readRetryStates(session.jdbc(), named, request, false).get(0);
+					if (state.repeated()) {
+						return new RetryResult(List.of());
+					}
+					state.requireDeadLetter();
+					List<UUID> group = lockJobsRetriedTogether(session.jdbc(), lock, named,
+							(state.dismissed()) ? jobId : NO_JOB_ID);
+					makeLiveAgain(session, group, request);
+					return new RetryResult(group);
+				}));
 	}
 
 	/**
@@ -122,7 +124,8 @@ public final class Retries {
 		return states.stream().filter(JobRetryState::repeated).map(JobRetryState::id).collect(Collectors.toSet());
 	}
 
-	private static List<JobRetryState> readRetryStates(SchemaJdbc jdbc, List<UUID> jobIds, Request request, boolean inBulk) {
+	private static List<JobRetryState> readRetryStates(SchemaJdbc jdbc, List<UUID> jobIds, Request request,
+			boolean inBulk) {
 		return jdbc.query(FIND_RETRY_STATES, request.values(jobIds).addValue("in_bulk", inBulk), JobRetryState::read);
 	}
 
@@ -133,7 +136,8 @@ public final class Retries {
 	// Finds and locks the jobs that must be retried together, and repeats until no new
 	// job turns up. The list is then complete, because a failure cannot spread to further
 	// jobs through a job that is locked.
-	private static List<UUID> lockJobsRetriedTogether(SchemaJdbc jdbc, RecoveryLock lock, List<UUID> jobIds, UUID namedId) {
+	private static List<UUID> lockJobsRetriedTogether(SchemaJdbc jdbc, RecoveryLock lock, List<UUID> jobIds,
+			UUID namedId) {
 		List<UUID> group = findJobsRetriedTogether(jdbc, jobIds, namedId);
 		while (lock.lockMoreJobs(group)) {
 			group = findJobsRetriedTogether(jdbc, jobIds, namedId);

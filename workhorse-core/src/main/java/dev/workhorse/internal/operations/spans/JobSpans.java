@@ -84,7 +84,9 @@ public final class JobSpans {
 	 */
 	private static List<Span> withStartTimes(List<Span> steps, List<Span> phases) {
 		NavigableMap<Instant, Span> runs = new TreeMap<>();
-		phases.stream().filter((span) -> span.kind().equals(Span.RUNNING_KIND)).forEach((run) -> runs.put(run.from(), run));
+		phases.stream()
+			.filter((span) -> span.kind().equals(Span.RUNNING_KIND))
+			.forEach((run) -> runs.put(run.from(), run));
 		List<Span> started = new ArrayList<>();
 		Instant previous = Instant.MIN;
 		for (Span step : steps) {

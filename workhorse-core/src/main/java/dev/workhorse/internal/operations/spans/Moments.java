@@ -43,7 +43,8 @@ final class Moments {
 				moments.add(moment.withAttemptAndStart(null, null));
 			}
 			else {
-				moments.add(moment.withAttemptAndStart(moment.attempt(), attemptStartTime(moment, fencesMatchClockFrom)));
+				moments
+					.add(moment.withAttemptAndStart(moment.attempt(), attemptStartTime(moment, fencesMatchClockFrom)));
 			}
 			if (moment.hasKind("retried")) {
 				fencesMatchClockFrom = moment.at().plus(MAX_TOKEN_SKEW_AFTER_RETRY);

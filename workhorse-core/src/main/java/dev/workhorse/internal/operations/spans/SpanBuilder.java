@@ -87,8 +87,8 @@ final class SpanBuilder {
 				// first delay is unknown.
 				this.pendingWaits.replaceAll((wait) -> (wait.equals(initialScheduledWait())) ? wait.until(null) : wait);
 			}
-			addSpanUntil((addWaitsUntil(moment.at(), false)) ? queuedOrUnknownKind(moment.at()) : Span.UNKNOWN_KIND, null,
-					moment.at());
+			addSpanUntil((addWaitsUntil(moment.at(), false)) ? queuedOrUnknownKind(moment.at()) : Span.UNKNOWN_KIND,
+					null, moment.at());
 		}
 		if (present) {
 			leaveLastSpanOpen();
@@ -124,8 +124,8 @@ final class SpanBuilder {
 			addSpanUntil((known) ? queuedOrUnknownKind(start) : Span.UNKNOWN_KIND, null, start);
 		}
 		Instant until = (end.at().isAfter(this.lastSpanEnd)) ? end.at() : this.lastSpanEnd;
-		this.spans.add(new Span((start != null) ? Span.RUNNING_KIND : Span.UNKNOWN_KIND, null, end.attempt(), this.lastSpanEnd, until,
-				false, end.handlerCallOutcome(), null));
+		this.spans.add(new Span((start != null) ? Span.RUNNING_KIND : Span.UNKNOWN_KIND, null, end.attempt(),
+				this.lastSpanEnd, until, false, end.handlerCallOutcome(), null));
 		this.lastSpanEnd = until;
 	}
 
@@ -163,7 +163,8 @@ final class SpanBuilder {
 	 */
 	private String queuedOrUnknownKind(Instant until) {
 		Instant step = this.stepTimes.higher(this.lastSpanEnd);
-		boolean hidesRuns = this.acceptanceMoment.hasKind("accepted-and-erased") || (step != null && step.isBefore(until))
+		boolean hidesRuns = this.acceptanceMoment.hasKind("accepted-and-erased")
+				|| (step != null && step.isBefore(until))
 				|| this.moments.stream().anyMatch((moment) -> mayHavePostponed(moment, until));
 		return (hidesRuns) ? Span.UNKNOWN_KIND : "queued";
 	}

@@ -111,16 +111,16 @@ public final class Ownership {
 	}
 
 	/**
-	 * Set the action that {@link #announceRecordedOrLost()} runs once the attempt's result is
-	 * stored or its lease is lost. The action may run more than once.
+	 * Set the action that {@link #announceRecordedOrLost()} runs once the attempt's
+	 * result is stored or its lease is lost. The action may run more than once.
 	 */
 	public void onRecordedOrLost(Runnable action) {
 		this.onRecordedOrLost = action;
 	}
 
 	/**
-	 * Run the action that was set with {@link #onRecordedOrLost}, if any, to signal that the
-	 * attempt's result is stored or its lease is lost.
+	 * Run the action that was set with {@link #onRecordedOrLost}, if any, to signal that
+	 * the attempt's result is stored or its lease is lost.
 	 */
 	public void announceRecordedOrLost() {
 		Runnable action = this.onRecordedOrLost;

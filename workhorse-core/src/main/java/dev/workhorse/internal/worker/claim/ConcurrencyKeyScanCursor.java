@@ -8,10 +8,10 @@ import dev.workhorse.internal.worker.scan.OldSnapshot;
 
 /**
  * Scans all concurrency keys of a queue that have ready jobs, one portion (slice) with
- * each claim. After {@link #requestScanOfAllKeys()}, the slices are read in quick succession.
- * Otherwise, about one slice is read each second. While a long transaction holds back
- * vacuum, only requested scans run, and one is requested whenever a claim is due to read
- * the queue from its start.
+ * each claim. After {@link #requestScanOfAllKeys()}, the slices are read in quick
+ * succession. Otherwise, about one slice is read each second. While a long transaction
+ * holds back vacuum, only requested scans run, and one is requested whenever a claim is
+ * due to read the queue from its start.
  */
 final class ConcurrencyKeyScanCursor {
 

@@ -31,8 +31,8 @@ record KeyReport(@Nullable List<String> keys, List<Integer> ranks, boolean misse
 	static KeyReport of(JsonNode json) {
 		Instant at = parseInstant(json.path("at"));
 		JsonNode expiry = json.path("next_expiry");
-		Duration untilExpiry = (expiry.isNull()) ? SlotClaim.UNTIL_WOKEN
-				: Collections.max(List.of(LimitedClaims.MIN_RATE_LIMIT_WAIT, Duration.between(at, parseInstant(expiry))));
+		Duration untilExpiry = (expiry.isNull()) ? SlotClaim.UNTIL_WOKEN : Collections
+			.max(List.of(LimitedClaims.MIN_RATE_LIMIT_WAIT, Duration.between(at, parseInstant(expiry))));
 		JsonNode keys = json.path("keys");
 		return new KeyReport((keys.isNull()) ? null : list(keys, JsonNode::asText),
 				list(json.path("ranks"), JsonNode::asInt), json.path("missed_jobs").asBoolean(),

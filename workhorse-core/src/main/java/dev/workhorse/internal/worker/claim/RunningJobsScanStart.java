@@ -41,7 +41,8 @@ final class RunningJobsScanStart {
 		this.claimSentAt = NodeClock.nanos();
 		values
 			.addValue("running_since",
-					ScanOverlap.toSqlTimestamp((this.snapshot.exists()) ? this.earliestRunningStart : ScanOverlap.START))
+					ScanOverlap
+						.toSqlTimestamp((this.snapshot.exists()) ? this.earliestRunningStart : ScanOverlap.START))
 			.addValue("counted_ms_ago", LOOKBACK_MARGIN.plusNanos(this.claimSentAt - this.countedAt).toMillis());
 	}
 

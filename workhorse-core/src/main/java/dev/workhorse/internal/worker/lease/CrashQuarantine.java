@@ -102,8 +102,8 @@ public final class CrashQuarantine {
 	}
 
 	private void forgetEnded() {
-		this.runningSuspects
-			.removeIf((attempt) -> attempt.ownership().isRecordedOrLost() || attempt.sinceClaim().compareTo(MAX_QUARANTINE_DURATION) > 0);
+		this.runningSuspects.removeIf((attempt) -> attempt.ownership().isRecordedOrLost()
+				|| attempt.sinceClaim().compareTo(MAX_QUARANTINE_DURATION) > 0);
 		this.waitingSuspects.removeIf((attempt) -> attempt.stage().hasEnded());
 	}
 

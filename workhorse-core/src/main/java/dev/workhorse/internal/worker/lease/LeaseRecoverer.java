@@ -53,7 +53,8 @@ public final class LeaseRecoverer {
 	 */
 	public Set<String> recover(boolean anyExpired) {
 		long now = NodeClock.nanos();
-		List<ExpiredLease> found = (anyExpired && this.heartbeat.hasBeatenForWholeLease()) ? this.leases.findExpired() : List.of();
+		List<ExpiredLease> found = (anyExpired && this.heartbeat.hasBeatenForWholeLease()) ? this.leases.findExpired()
+				: List.of();
 		if (!this.heartbeat.hasBeatenForWholeLease()) {
 			// Discard what the query found. It may have been blocked during a database
 			// outage, after which all leases look expired.

@@ -52,7 +52,8 @@ final class SlowHandlerLocations {
 		for (Attempt attempt : oldestFirst(attempts)) {
 			String place = places.computeIfAbsent(attempt.thread().attemptsInHandlerCall(),
 					(call) -> (places.size() < MAX_STACK_TRACES_TO_READ) ? codeLocation(attempt.thread().stack()) : "");
-			groups.computeIfAbsent(new CallGroupKey(attempt.queue(), attempt.type(), place), (group) -> new ArrayList<>())
+			groups
+				.computeIfAbsent(new CallGroupKey(attempt.queue(), attempt.type(), place), (group) -> new ArrayList<>())
 				.add(attempt);
 		}
 		ArrayNode json = JsonNodeFactory.instance.arrayNode();
@@ -61,7 +62,8 @@ final class SlowHandlerLocations {
 			.put("type", group.type())
 			.put("place", group.place())
 			.put("jobs", members.size())
-			.put("replaced", members.stream().filter((attempt) -> attempt.thread().isReplacedByAnotherThread()).count()));
+			.put("replaced",
+					members.stream().filter((attempt) -> attempt.thread().isReplacedByAnotherThread()).count()));
 		return json.toString();
 	}
 

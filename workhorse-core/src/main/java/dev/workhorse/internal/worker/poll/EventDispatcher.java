@@ -47,15 +47,16 @@ public final class EventDispatcher extends Loop {
 
 	@Override
 	protected Duration round() {
-		MapSqlParameterSource values = new MapSqlParameterSource("max_events", MAX_EVENTS_PER_STATEMENT).addValue("max_subscribers",
-				MAX_SUBSCRIBERS);
+		MapSqlParameterSource values = new MapSqlParameterSource("max_events", MAX_EVENTS_PER_STATEMENT)
+			.addValue("max_subscribers", MAX_SUBSCRIBERS);
 		return this.jdbc.queryOne(DISPATCH_EVENTS, values, (row, index) -> {
 			SqlValues.texts(row, "queues")
 				.forEach((queue) -> this.wakeUps.jobsReadyForAllNodes(queue, ScanHint.ofNewJobs(Duration.ZERO)));
 			if (row.getBoolean("awaited")) {
 				this.wakeUps.wakePromoterAfter(Duration.ZERO);
 			}
-			return (row.getBoolean("unfinished") || row.getInt("events") == MAX_EVENTS_PER_STATEMENT) ? Duration.ZERO : UNTIL_WOKEN;
+			return (row.getBoolean("unfinished") || row.getInt("events") == MAX_EVENTS_PER_STATEMENT) ? Duration.ZERO
+					: UNTIL_WOKEN;
 		});
 	}
 

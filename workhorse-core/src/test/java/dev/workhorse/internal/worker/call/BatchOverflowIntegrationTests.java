@@ -92,8 +92,8 @@ class BatchOverflowIntegrationTests extends AbstractPartsTests {
 
 	@Test
 	void handlerWaitsForTheDatabaseWhileResultsFillTheMemory() {
-		AttemptResult large = AttemptResult.succeeded(attempt(), "1".repeat(HeapShare.MAX_UNRECORDED_RESULT_BYTES / 200 + 1),
-				Duration.ZERO);
+		AttemptResult large = AttemptResult.succeeded(attempt(),
+				"1".repeat(HeapShare.MAX_UNRECORDED_RESULT_BYTES / 200 + 1), Duration.ZERO);
 		Collections.nCopies(100, large).forEach(this.recorder::record);
 		Attempt attempt = attempt();
 		attempt.stage().begin();

@@ -212,7 +212,10 @@ class FormingBatchesIntegrationTests extends AbstractPartsTests {
 	}
 
 	private List<Integer> sizes(BatchClaims batches, List<Attempt> claimed, int slots) {
-		return batches.formBatches(claimed, slots, this.runner).stream().map((batch) -> batch.attempts().size()).toList();
+		return batches.formBatches(claimed, slots, this.runner)
+			.stream()
+			.map((batch) -> batch.attempts().size())
+			.toList();
 	}
 
 }

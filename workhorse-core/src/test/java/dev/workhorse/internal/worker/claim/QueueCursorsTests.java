@@ -28,7 +28,8 @@ class QueueCursorsTests {
 	@Test
 	void fullClaimPassesHigherPrioritiesAndLeavesLowerOnes() {
 		this.cursors.advance(List.of(ClaimCursor.before(-2, SINCE), LAST), true);
-		assertThat(this.cursors.rewindTo(SINCE)).containsExactly(ClaimCursor.START, ClaimCursor.before(-2, SINCE), LAST);
+		assertThat(this.cursors.rewindTo(SINCE)).containsExactly(ClaimCursor.START, ClaimCursor.before(-2, SINCE),
+				LAST);
 	}
 
 	@Test

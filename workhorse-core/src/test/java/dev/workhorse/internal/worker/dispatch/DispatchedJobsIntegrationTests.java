@@ -77,8 +77,8 @@ class DispatchedJobsIntegrationTests extends AbstractDispatcherTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void jobAheadDoesNotBeginWhileResultsFillTheMemory(boolean ahead) {
-		AttemptResult large = AttemptResult.succeeded(attempt(), "1".repeat(HeapShare.MAX_UNRECORDED_RESULT_BYTES / 200 + 1),
-				Duration.ZERO);
+		AttemptResult large = AttemptResult.succeeded(attempt(),
+				"1".repeat(HeapShare.MAX_UNRECORDED_RESULT_BYTES / 200 + 1), Duration.ZERO);
 		Collections.nCopies(100, large).forEach(this.recorder::record);
 		Attempt attempt = dispatch(attempt(), ahead);
 		runNextTask(this.slots);

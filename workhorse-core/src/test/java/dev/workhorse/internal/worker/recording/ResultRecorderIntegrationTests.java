@@ -77,8 +77,8 @@ class ResultRecorderIntegrationTests extends AbstractPartsTests {
 
 	@Test
 	void claimsStopWhileUnrecordedResultsTakeTooMuchMemory() {
-		AttemptResult result = AttemptResult.succeeded(attempt(), " ".repeat(HeapShare.MAX_UNRECORDED_RESULT_BYTES / 200) + "1",
-				Duration.ZERO);
+		AttemptResult result = AttemptResult.succeeded(attempt(),
+				" ".repeat(HeapShare.MAX_UNRECORDED_RESULT_BYTES / 200) + "1", Duration.ZERO);
 		this.recorder.record(result);
 		this.recorder.runOnce();
 		Collections.nCopies(99, result).forEach(this.recorder::record);
@@ -90,7 +90,8 @@ class ResultRecorderIntegrationTests extends AbstractPartsTests {
 	@Test
 	void resultThatFillsAStatementGoesAlone() {
 		Attempt large = attempt();
-		this.recorder.record(AttemptResult.succeeded(large, " ".repeat(HeapShare.MAX_STATEMENT_BYTES / 2) + "1", Duration.ZERO));
+		this.recorder
+			.record(AttemptResult.succeeded(large, " ".repeat(HeapShare.MAX_STATEMENT_BYTES / 2) + "1", Duration.ZERO));
 		Attempt small = attempt();
 		this.runner.run(small);
 		this.recorder.runOnce();

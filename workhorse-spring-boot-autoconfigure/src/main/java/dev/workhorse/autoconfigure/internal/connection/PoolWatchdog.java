@@ -48,8 +48,8 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 
 	private static final Logger logger = LoggerFactory.getLogger(PoolWatchdog.class);
 
-	private static final boolean HIKARI_BUG_POSSIBLE = WorkerConnections.HIKARI_PRESENT && Runtime.version().feature() >= 21
-			&& isAffectedHikariVersion(hikariVersion());
+	private static final boolean HIKARI_BUG_POSSIBLE = WorkerConnections.HIKARI_PRESENT
+			&& Runtime.version().feature() >= 21 && isAffectedHikariVersion(hikariVersion());
 
 	private static final long CHECK_INTERVAL_MILLIS = 100;
 

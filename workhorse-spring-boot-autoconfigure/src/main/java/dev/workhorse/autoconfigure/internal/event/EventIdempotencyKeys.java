@@ -37,7 +37,8 @@ final class EventIdempotencyKeys {
 
 	private final AnnotationValues annotationValues;
 
-	EventIdempotencyKeys(ObjectProvider<Jobs> jobs, ObjectProvider<PayloadCodec> codec, AnnotationValues annotationValues) {
+	EventIdempotencyKeys(ObjectProvider<Jobs> jobs, ObjectProvider<PayloadCodec> codec,
+			AnnotationValues annotationValues) {
 		this.jobs = SingletonSupplier.of(() -> jobs.getObject());
 		this.codec = SingletonSupplier.of(() -> codec.getIfAvailable(Jackson2PayloadCodec::new));
 		this.annotationValues = annotationValues;
@@ -57,7 +58,9 @@ final class EventIdempotencyKeys {
 	EnqueueRequest initialRequest(DurableListener listener, Object event) {
 		String key = (listener.polymorphic()) ? PayloadType.of(event.getClass()).key(event) : null;
 		if (key != null) {
-			KeyExplanation.Holder keyOwner = this.jobs.obtain().explain(keyScopeForClass(listener, event), key).holder();
+			KeyExplanation.Holder keyOwner = this.jobs.obtain()
+				.explain(keyScopeForClass(listener, event), key)
+				.holder();
 			if (keyOwner != null && keyOwner.live()) {
 				return requestInClassScope(listener, event);
 			}
@@ -72,7 +75,8 @@ final class EventIdempotencyKeys {
 	 * @return the request, or {@code null} if an earlier event of the same class already
 	 * has the key
 	 */
-	@Nullable EnqueueRequest requestAfterConflict(DurableListener listener, Object event, EnqueueIdempotencyConflictException conflict) {
+	@Nullable EnqueueRequest requestAfterConflict(DurableListener listener, Object event,
+			EnqueueIdempotencyConflictException conflict) {
 		if (!listener.polymorphic() || !conflict.scope().equals(listener.jobType())) {
 			return null;
 		}
@@ -99,7 +103,8 @@ final class EventIdempotencyKeys {
 		PayloadType type = PayloadType.of(event.getClass());
 		EnqueueKey key = new EnqueueKey(keyScopeForClass(listener, event), Objects.requireNonNull(type.key(event)));
 		return new EnqueueRequest(listener.jobType(), event,
-				EnqueueOptions.idempotency(new Idempotency(key, type.keyTtl(this.annotationValues::resolveJobTypeAttribute)))
+				EnqueueOptions
+					.idempotency(new Idempotency(key, type.keyTtl(this.annotationValues::resolveJobTypeAttribute)))
 					.queue(listener.queue()));
 	}
 

@@ -28,7 +28,8 @@ final class JobHandlerAotProcessor implements BeanRegistrationAotProcessor {
 		if (methods.isEmpty()) {
 			return null;
 		}
-		return (context, code) -> methods.forEach((method) -> registerHints(context.getRuntimeHints().reflection(), method));
+		return (context, code) -> methods
+			.forEach((method) -> registerHints(context.getRuntimeHints().reflection(), method));
 	}
 
 	private void registerHints(ReflectionHints hints, Method method) {

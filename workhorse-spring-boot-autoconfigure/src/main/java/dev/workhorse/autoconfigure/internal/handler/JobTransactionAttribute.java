@@ -49,8 +49,8 @@ final class JobTransactionAttribute extends DelegatingTransactionAttribute {
 			return super.rollbackOn(ex);
 		}
 		if (AdvisedCall.of(this.method) != null) {
-			return this.call.isStopped()
-					|| (!this.enclosedByAroundAdvice && !methodDeclaresException(ex) && this.call.mayRollBackForFailedStep(ex));
+			return this.call.isStopped() || (!this.enclosedByAroundAdvice && !methodDeclaresException(ex)
+					&& this.call.mayRollBackForFailedStep(ex));
 		}
 		// This transactional method is not the handler, but a service that the handler
 		// calls. The handler may catch its exception and rely on its commit. So roll back

@@ -96,7 +96,8 @@ final class AdviceBytecodeAnalyzer extends ClassVisitor {
 		boolean classIsPlain = anyMethodMatches((body) -> body.proceeds) && !anyMethodMatches(
 				(body) -> body.passesJoinPointElsewhere() || (body.catchesErrors() && !body.triesWithResources));
 		return classIsPlain || anyMethodMatches((body) -> body.usesSuspendExecution)
-				|| (this.methodsBySignature.containsKey(method) && joinPointUseInMethod(method, Set.of()) == JoinPointUse.PASSES);
+				|| (this.methodsBySignature.containsKey(method)
+						&& joinPointUseInMethod(method, Set.of()) == JoinPointUse.PASSES);
 	}
 
 	private boolean anyMethodMatches(Predicate<MethodBody> condition) {
@@ -148,7 +149,9 @@ final class AdviceBytecodeAnalyzer extends ClassVisitor {
 	}
 
 	private static boolean takesJoinPoint(String descriptor) {
-		return Stream.of(Type.getArgumentTypes(descriptor)).map(Type::getInternalName).anyMatch(JOIN_POINT_TYPE_NAMES::contains);
+		return Stream.of(Type.getArgumentTypes(descriptor))
+			.map(Type::getInternalName)
+			.anyMatch(JOIN_POINT_TYPE_NAMES::contains);
 	}
 
 	/**
@@ -211,7 +214,8 @@ final class AdviceBytecodeAnalyzer extends ClassVisitor {
 
 		boolean passesJoinPointElsewhere() {
 			return this.calls.stream()
-				.anyMatch((call) -> call.isCallback() || !call.owner().equals(AdviceBytecodeAnalyzer.this.analyzedClassName));
+				.anyMatch((call) -> call.isCallback()
+						|| !call.owner().equals(AdviceBytecodeAnalyzer.this.analyzedClassName));
 		}
 
 		@Override

@@ -87,8 +87,8 @@ final class DeclaredPropertyNames {
 				if (!map && !empty && !declared.containsKey(name)) {
 					others.add(name);
 				}
-				collectUndeclaredNames(parser, (map) ? type.asMap().getGeneric(1) : declared.getOrDefault(name, ResolvableType.NONE),
-						others);
+				collectUndeclaredNames(parser,
+						(map) ? type.asMap().getGeneric(1) : declared.getOrDefault(name, ResolvableType.NONE), others);
 			}
 		}
 	}

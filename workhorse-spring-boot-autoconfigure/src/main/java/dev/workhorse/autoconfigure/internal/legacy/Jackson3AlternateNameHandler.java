@@ -46,7 +46,8 @@ public final class Jackson3AlternateNameHandler extends DeserializationProblemHa
 
 	private final EnumAndLocaleCorrector valueCorrector;
 
-	public Jackson3AlternateNameHandler(PropertyNameMatcher propertyNameMatcher, EnumAndLocaleCorrector valueCorrector) {
+	public Jackson3AlternateNameHandler(PropertyNameMatcher propertyNameMatcher,
+			EnumAndLocaleCorrector valueCorrector) {
 		this.propertyNameMatcher = propertyNameMatcher;
 		this.valueCorrector = valueCorrector;
 	}
@@ -87,14 +88,16 @@ public final class Jackson3AlternateNameHandler extends DeserializationProblemHa
 			public ValueDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription.Supplier bean,
 					ValueDeserializer<?> deserializer) {
 				return (deserializer instanceof BeanDeserializerBase plain && hasFixedMembers.test(plain, bean.get())
-						&& plain.properties().hasNext()) ? new PropertyRenamingDeserializer(plain, knownPropertyNames(config, bean.get(), plain))
+						&& plain.properties().hasNext())
+								? new PropertyRenamingDeserializer(plain, knownPropertyNames(config, bean.get(), plain))
 								: deserializer;
 			}
 
 		});
 	}
 
-	private static KnownNames knownPropertyNames(DeserializationConfig config, BeanDescription bean, BeanDeserializerBase plain) {
+	private static KnownNames knownPropertyNames(DeserializationConfig config, BeanDescription bean,
+			BeanDeserializerBase plain) {
 		Set<String> others = new HashSet<>();
 		bean.findProperties().forEach((property) -> others.add(property.getName()));
 		others.addAll(bean.getIgnoredPropertyNames());

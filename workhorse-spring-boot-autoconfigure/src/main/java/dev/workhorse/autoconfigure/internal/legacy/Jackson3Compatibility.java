@@ -50,7 +50,8 @@ public final class Jackson3Compatibility extends ValueDeserializerModifier {
 	public ValueDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription.Supplier bean,
 			ValueDeserializer<?> deserializer) {
 		return (bean.getBeanClass() == Locale.class && deserializer instanceof JDKFromStringDeserializer)
-				? new CorrectingValueDeserializer(deserializer, this.valueCorrector::parseLocaleWrittenByJackson2) : deserializer;
+				? new CorrectingValueDeserializer(deserializer, this.valueCorrector::parseLocaleWrittenByJackson2)
+				: deserializer;
 	}
 
 	@Override
@@ -59,7 +60,8 @@ public final class Jackson3Compatibility extends ValueDeserializerModifier {
 		if (standard && type.hasRawClass(Locale.class)) {
 			return new CorrectingKeyDeserializer(keys, this.valueCorrector::parseLocaleWrittenByJackson2);
 		}
-		return (standard && type.isEnumType()) ? new CorrectingKeyDeserializer(keys, enumConstantRule(config, type)) : keys;
+		return (standard && type.isEnumType()) ? new CorrectingKeyDeserializer(keys, enumConstantRule(config, type))
+				: keys;
 	}
 
 	private EnumAndLocaleCorrector.Rule enumConstantRule(DeserializationConfig config, JavaType type) {

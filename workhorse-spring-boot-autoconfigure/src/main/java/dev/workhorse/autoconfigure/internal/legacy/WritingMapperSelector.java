@@ -91,7 +91,8 @@ public final class WritingMapperSelector implements SmartLifecycle {
 	/**
 	 * Examine the latest job of each type, until a payload reveals which mapper wrote it.
 	 */
-	private LatestJobsFindings examineLatestJobs(TwoMappersCodec codec, Map<String, Type> payloads, boolean namesDiffer) {
+	private LatestJobsFindings examineLatestJobs(TwoMappersCodec codec, Map<String, Type> payloads,
+			boolean namesDiffer) {
 		Set<String> examined = new HashSet<>();
 		boolean hasUnhandledType = false;
 		try {

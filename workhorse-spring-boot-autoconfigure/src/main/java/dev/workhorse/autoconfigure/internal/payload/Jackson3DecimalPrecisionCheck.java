@@ -11,8 +11,8 @@ import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.deser.jdk.NumberDeserializers.NumberDeserializer;
 
 /**
- * Passes the decimals that Jackson 3 reads into a {@code Number} to {@link DecimalPrecisionCheck},
- * which checks whether precision was lost.
+ * Passes the decimals that Jackson 3 reads into a {@code Number} to
+ * {@link DecimalPrecisionCheck}, which checks whether precision was lost.
  */
 final class Jackson3DecimalPrecisionCheck extends ValueDeserializerModifier {
 
@@ -21,7 +21,8 @@ final class Jackson3DecimalPrecisionCheck extends ValueDeserializerModifier {
 	@Override
 	public ValueDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription.Supplier bean,
 			ValueDeserializer<?> deserializer) {
-		return (deserializer.getClass() == NumberDeserializer.class) ? new PrecisionCheckingDeserializer() : deserializer;
+		return (deserializer.getClass() == NumberDeserializer.class) ? new PrecisionCheckingDeserializer()
+				: deserializer;
 	}
 
 	private final class PrecisionCheckingDeserializer extends NumberDeserializer {
@@ -31,7 +32,8 @@ final class Jackson3DecimalPrecisionCheck extends ValueDeserializerModifier {
 			Object number = super.deserialize(parser, context);
 			if (number instanceof Double read && parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT)
 					&& parser.getStringLength() > DecimalPrecisionCheck.MAX_EXACT_DOUBLE_DIGITS) {
-				Jackson3DecimalPrecisionCheck.this.lostDigitsCheck.warnIfDigitsLost(parser.currentName(), parser.getString(), read);
+				Jackson3DecimalPrecisionCheck.this.lostDigitsCheck.warnIfDigitsLost(parser.currentName(),
+						parser.getString(), read);
 			}
 			return number;
 		}

@@ -39,7 +39,8 @@ final class Jackson3ErasedTypes extends ValueSerializerModifier {
 		return serializer;
 	}
 
-	private static @Nullable TypeSerializer withStoredTypeIdName(BeanSerializerBase bean, @Nullable TypeSerializer typeId) {
+	private static @Nullable TypeSerializer withStoredTypeIdName(BeanSerializerBase bean,
+			@Nullable TypeSerializer typeId) {
 		if (typeId == null || typeId.getTypeInclusion() != JsonTypeInfo.As.PROPERTY) {
 			return typeId;
 		}
@@ -87,7 +88,8 @@ final class Jackson3ErasedTypes extends ValueSerializerModifier {
 		public ValueSerializer<?> createContextual(SerializationContext context, @Nullable BeanProperty property) {
 			ValueSerializer<?> contextual = this.plain.createContextual(context, property);
 			if (hasErasedType(property) && contextual instanceof BeanSerializerBase bean) {
-				return new TypeIdAddingSerializer(bean, this.type, withStoredTypeIdName(bean, context.findTypeSerializer(this.type)));
+				return new TypeIdAddingSerializer(bean, this.type,
+						withStoredTypeIdName(bean, context.findTypeSerializer(this.type)));
 			}
 			return contextual;
 		}

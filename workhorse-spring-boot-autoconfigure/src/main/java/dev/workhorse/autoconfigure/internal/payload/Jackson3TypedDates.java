@@ -23,8 +23,8 @@ import tools.jackson.databind.util.TokenBuffer;
 
 /**
  * Makes Jackson 3's built-in date and time deserializers reject invalid input that they
- * would otherwise adjust, see {@link InvalidDateCheck}. The application's own deserializers are
- * not changed.
+ * would otherwise adjust, see {@link InvalidDateCheck}. The application's own
+ * deserializers are not changed.
  */
 final class Jackson3TypedDates extends SimpleModule {
 
@@ -96,7 +96,8 @@ final class Jackson3TypedDates extends SimpleModule {
 					? parser.getString() : "";
 			Object value = super.deserialize(parser, context);
 			if (value == null || this.format.isLenient() || !InvalidDateCheck.isDateOrTimeType(handledType())
-					|| InvalidDateCheck.valueMatchesText(text, value, () -> dateFormat(context), (other) -> read(other, context))) {
+					|| InvalidDateCheck.valueMatchesText(text, value, () -> dateFormat(context),
+							(other) -> read(other, context))) {
 				return value;
 			}
 			return context.reportInputMismatch(this, "\"%s\" is not a valid %s", text, handledType().getSimpleName());

@@ -25,21 +25,29 @@ public final class PropertyBounds {
 		mapFieldToProperty("pepper", "workhorse.keys.pepper", (properties) -> "");
 		mapFieldToProperty("idempotencyTtl", "workhorse.enqueue.idempotency-ttl",
 				(properties) -> properties.enqueue().idempotencyTtl());
-		mapFieldToProperty("maxAttempts", "workhorse.enqueue.max-attempts", (properties) -> properties.enqueue().maxAttempts());
-		mapFieldToProperty("retryPolicy", "workhorse.enqueue.retry-policy", (properties) -> properties.enqueue().retryPolicy());
+		mapFieldToProperty("maxAttempts", "workhorse.enqueue.max-attempts",
+				(properties) -> properties.enqueue().maxAttempts());
+		mapFieldToProperty("retryPolicy", "workhorse.enqueue.retry-policy",
+				(properties) -> properties.enqueue().retryPolicy());
 		mapFieldToProperty("keyWait", "workhorse.enqueue.key-wait", (properties) -> properties.enqueue().keyWait());
-		mapFieldToProperty("maxPayloadBytes", "workhorse.payload.max-size", (properties) -> properties.payload().maxSize());
+		mapFieldToProperty("maxPayloadBytes", "workhorse.payload.max-size",
+				(properties) -> properties.payload().maxSize());
 		mapFieldToProperty("lease", "workhorse.worker.lease", (properties) -> properties.worker().lease());
-		mapFieldToProperty("pollInterval", "workhorse.worker.poll-interval", (properties) -> properties.worker().pollInterval());
+		mapFieldToProperty("pollInterval", "workhorse.worker.poll-interval",
+				(properties) -> properties.worker().pollInterval());
 		mapFieldToProperty("maxPostponement", "workhorse.worker.max-postponement",
 				(properties) -> properties.worker().maxPostponement());
 		mapFieldToProperty("queue", "workhorse.worker.queues", (properties) -> properties.worker().queues().keySet());
-		mapFieldToProperty("retention.succeeded", "workhorse.retention.succeeded", (properties) -> properties.retention().succeeded());
-		mapFieldToProperty("retention.failed", "workhorse.retention.failed", (properties) -> properties.retention().failed());
-		mapFieldToProperty("retention.cancelled", "workhorse.retention.cancelled", (properties) -> properties.retention().cancelled());
+		mapFieldToProperty("retention.succeeded", "workhorse.retention.succeeded",
+				(properties) -> properties.retention().succeeded());
+		mapFieldToProperty("retention.failed", "workhorse.retention.failed",
+				(properties) -> properties.retention().failed());
+		mapFieldToProperty("retention.cancelled", "workhorse.retention.cancelled",
+				(properties) -> properties.retention().cancelled());
 		mapFieldToProperty("dedupeRetention", "workhorse.events.dedupe-retention",
 				(properties) -> properties.events().dedupeRetention());
-		mapFieldToProperty("retention.interval", "workhorse.retention.interval", (properties) -> properties.retention().interval());
+		mapFieldToProperty("retention.interval", "workhorse.retention.interval",
+				(properties) -> properties.retention().interval());
 	}
 
 	private final WorkhorseProperties properties;
@@ -48,7 +56,8 @@ public final class PropertyBounds {
 		this.properties = properties;
 	}
 
-	private static void mapFieldToProperty(String field, String property, Function<WorkhorseProperties, @Nullable Object> value) {
+	private static void mapFieldToProperty(String field, String property,
+			Function<WorkhorseProperties, @Nullable Object> value) {
 		PROPERTIES_BY_FIELD.put(field, new Property(property, value));
 	}
 
@@ -81,7 +90,8 @@ public final class PropertyBounds {
 	private RuntimeException toPropertyViolation(InvalidRequestException ex) {
 		// For a nested field such as retryPolicy.delay, fall back to the property of its
 		// first segment.
-		Property property = PROPERTIES_BY_FIELD.getOrDefault(ex.field(), PROPERTIES_BY_FIELD.get(ex.field().split("\\.", 2)[0]));
+		Property property = PROPERTIES_BY_FIELD.getOrDefault(ex.field(),
+				PROPERTIES_BY_FIELD.get(ex.field().split("\\.", 2)[0]));
 		if (property == null) {
 			return ex;
 		}

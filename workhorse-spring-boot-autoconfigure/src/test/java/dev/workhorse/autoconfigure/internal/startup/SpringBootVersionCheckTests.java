@@ -8,7 +8,8 @@ class SpringBootVersionCheckTests {
 
 	@Test
 	void onlyUnsupportedVersionsAreNamed() {
-		assertThat(SpringBootVersionCheck.unsupportedVersionMessage("3.4.13")).contains("needs Spring Boot 3.5 or later", "3.4.13");
+		assertThat(SpringBootVersionCheck.unsupportedVersionMessage("3.4.13"))
+			.contains("needs Spring Boot 3.5 or later", "3.4.13");
 		assertThat(SpringBootVersionCheck.unsupportedVersionMessage("2.7.18")).contains("2.7.18");
 		assertThat(SpringBootVersionCheck.unsupportedVersionMessage("3.5.0")).isNull();
 		assertThat(SpringBootVersionCheck.unsupportedVersionMessage("10.0.0")).isNull();

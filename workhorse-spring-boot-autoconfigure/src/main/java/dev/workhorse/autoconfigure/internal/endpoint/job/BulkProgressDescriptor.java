@@ -33,7 +33,8 @@ public record BulkProgressDescriptor(UUID id, String action, long total, long re
 	public static BulkProgressDescriptor of(BulkProgress progress) {
 		return new BulkProgressDescriptor(progress.id(), progress.kind().label(), progress.total(),
 				progress.relatives(), progress.applied(), progress.askedToStop(), progress.skipped(),
-				progress.ineligible(), progress.isDone(), progress.consequences().stream().map(SideEffect::of).toList());
+				progress.ineligible(), progress.isDone(),
+				progress.consequences().stream().map(SideEffect::of).toList());
 	}
 
 	/**

@@ -23,7 +23,8 @@ import org.springframework.core.convert.ConversionException;
  * @param mayBeEmpty whether blank text means that it was left out
  * @param <T> the type of its value
  */
-public record Parameter<T>(String name, Function<String, T> parser, JsonShape shape, boolean isFilter, boolean mayBeEmpty) {
+public record Parameter<T>(String name, Function<String, T> parser, JsonShape shape, boolean isFilter,
+		boolean mayBeEmpty) {
 
 	public static Parameter<String> text(String name) {
 		return parsed(name, Function.identity());

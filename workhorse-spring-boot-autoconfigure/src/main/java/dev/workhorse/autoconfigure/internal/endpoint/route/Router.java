@@ -26,8 +26,8 @@ public final class Router {
 	 * Maps argument names of the Java API to the names of the endpoint's parameters, for
 	 * error messages.
 	 */
-	private static final Map<String, String> PARAMETER_BY_API_ARGUMENT = Map.of("most", "size", "text", "q", "acceptedFrom",
-			"from", "acceptedUntil", "until", "failedFrom", "from", "failedUntil", "until");
+	private static final Map<String, String> PARAMETER_BY_API_ARGUMENT = Map.of("most", "size", "text", "q",
+			"acceptedFrom", "from", "acceptedUntil", "until", "failedFrom", "from", "failedUntil", "until");
 
 	private final RouteTable table;
 
@@ -51,8 +51,8 @@ public final class Router {
 	 */
 	public @Nullable OperationResponseBody answer(Call call) {
 		try {
-			return OperatorCalls
-				.<@Nullable OperationResponseBody>run(() -> this.storeSelection.run(call, this::route, this::routeToAllStores));
+			return OperatorCalls.<@Nullable OperationResponseBody>run(
+					() -> this.storeSelection.run(call, this::route, this::routeToAllStores));
 		}
 		catch (InvalidRequestException ex) {
 			throw new InvalidEndpointRequestException(String.valueOf(ex.getMessage()), describe(ex), ex);
@@ -77,7 +77,8 @@ public final class Router {
 		// Validate the request up front, so that bad input is refused even if no store
 		// answers.
 		RouteRequest request = read(route, call);
-		ExtendedDescriptor answers = new ExtendedDescriptor(this.allStores.runInEachStore(() -> question.ask(read(route, call))));
+		ExtendedDescriptor answers = new ExtendedDescriptor(
+				this.allStores.runInEachStore(() -> question.ask(read(route, call))));
 		// A search looks into payloads only if the caller may see them. Report whether it
 		// did, even if no job store found anything, so that the caller can interpret the
 		// empty result.

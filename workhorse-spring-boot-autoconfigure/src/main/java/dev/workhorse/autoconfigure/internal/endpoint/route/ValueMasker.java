@@ -79,7 +79,8 @@ public final class ValueMasker {
 	}
 
 	public @Nullable Object maskText(String path, @Nullable String value) {
-		return (value != null) ? this.sanitizer.sanitize(new SanitizableData(null, path, value), this.showsValues) : null;
+		return (value != null) ? this.sanitizer.sanitize(new SanitizableData(null, path, value), this.showsValues)
+				: null;
 	}
 
 	public boolean showsValues() {

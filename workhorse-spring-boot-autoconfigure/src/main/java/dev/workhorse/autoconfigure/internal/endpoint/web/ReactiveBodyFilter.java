@@ -57,7 +57,8 @@ final class ReactiveBodyFilter implements WebFilter {
 			.defaultIfEmpty(new byte[0])
 			.onErrorResume(DataBufferLimitException.class,
 					(ex) -> refuse(exchange, RequestBodyValidator.TOO_LARGE).then(Mono.empty()))
-			.map((body) -> this.bodyValidator.validateAndNormalize(path, withBody(exchange, body).getRequest().getQueryParams(), body,
+			.map((body) -> this.bodyValidator.validateAndNormalize(path,
+					withBody(exchange, body).getRequest().getQueryParams(), body,
 					request.getHeaders().getFirst(HttpHeaders.CONTENT_TYPE)))
 			.onErrorResume(InvalidEndpointRequestException.class,
 					(ex) -> refuse(exchange, Refusal.badRequest(ex)).then(Mono.empty()))

@@ -86,8 +86,8 @@ public final class WorkflowRoutes {
 	private record Graph(List<Node> nodes, boolean capped) implements OperationResponseBody {
 	}
 
-	private record Node(int stage, List<Edge> edges, List<JobsInState> parts, @Nullable String type, @Nullable UUID groupId,
-			@Nullable UUID parentId, int steps, boolean hasGivenJob) {
+	private record Node(int stage, List<Edge> edges, List<JobsInState> parts, @Nullable String type,
+			@Nullable UUID groupId, @Nullable UUID parentId, int steps, boolean hasGivenJob) {
 
 		static Node of(WorkflowGraph.Node node, ValueMasker values) {
 			List<Edge> edges = node.edges().stream().map((edge) -> new Edge(edge.from(), edge.kind())).toList();
