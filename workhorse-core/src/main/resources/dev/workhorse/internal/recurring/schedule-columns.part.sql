@@ -1,5 +1,5 @@
--- The select-list columns that describe a recurring job, as the Java method StoredSchedules.readRecurringJob reads them. The
--- statement must add next_at itself.
+-- The select-list columns that describe a recurring job, as the Java method StoredSchedules.readRecurringJob reads
+-- them. The statement must add next_at itself.
 -- Expects schedule, a row of recurring_job, and status, from schedule-status.part.sql.
 schedule.name, schedule.type, schedule.queue, schedule.cron, schedule.every_s, schedule.fixed_delay,
 schedule.runs_from, schedule.runs_until, schedule.zone, schedule.overlap, schedule.catch_up,
