@@ -186,7 +186,7 @@ final class Outages {
 				Violation.require(mayProbe, "A probe waits for its time, and for any other pause", claim);
 				Claim last = world.outages.lastProbes.put(this.queue, claim);
 				Violation.require(
-						last == null || hasEnded(last) || last.claimedAt + Time.minutes(HANGING_MINUTES) <= world.now,
+						last == null || !last.hasLease() || last.claimedAt + Time.minutes(HANGING_MINUTES) <= world.now,
 						"One job probes at a time", claim, last);
 				if (claim.job.program == Program.BATCH) {
 					Batches.run(world, node, List.of(claim));
@@ -196,11 +196,6 @@ final class Outages {
 				}
 				world.outages.onReturn(claim);
 			}
-		}
-
-		// A probe that has not failed tells the breaker before its result is recorded.
-		private static boolean hasEnded(Claim probe) {
-			return !probe.hasLease() || (!probe.handler.isRunning() && !probe.postpones);
 		}
 
 	}

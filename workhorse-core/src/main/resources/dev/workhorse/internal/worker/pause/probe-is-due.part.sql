@@ -1,6 +1,7 @@
 -- A condition on a row of queue_control: the queue's circuit breaker is open, and its next trial job (probe) may start
--- now. The previous probe must have ended or lost its lease. If it has run for five minutes, it counts as hanging, and
--- the next probe may start anyway. Expects moment (at).
+-- now. The previous probe must have ended or lost its lease. That job is the first in the column probed, unless
+-- end-probe.sql has moved it to returned_probe_id. If it has run for five minutes, it counts as hanging, and the next
+-- probe may start anyway. Expects moment (at).
 -- Index: job_run_pk.
 (
   queue_control.probe_at <= moment.at
@@ -14,5 +15,12 @@
         and job_run.started_at > moment.at - interval '5 minutes'
       limit 1
     ) as run
+  ) is null
+  and (
+    select true
+    from workhorse.job_run
+    where job_run.job_id = queue_control.returned_probe_id
+      and job_run.worker is not null
+      and job_run.started_at > moment.at - interval '5 minutes'
   ) is null
 )

@@ -10,6 +10,7 @@ import dev.workhorse.internal.worker.Rows;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -107,6 +108,31 @@ class ProbeStatementsIntegrationTests extends AbstractStatementTests {
 			.run();
 		assertThat(select("select probe_at, probes, probed, probe_fence from workhorse.queue_control").row())
 			.containsExactly(NOW, 0, List.of(failed), null);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void probeWaitsUntilTheResultOfTheLastOneIsRecorded(boolean succeeded) {
+		Lease probe = running();
+		probing(probe);
+		statement("worker/pause/end-probe").with("queue", "q")
+			.with(probe)
+			.with("succeeded", succeeded)
+			.with("closes", false)
+			.run();
+		assertThat(lock("q").count()).isZero();
+		execute("update workhorse.job_run set state = 'ready', worker = null, lease_until = null");
+		assertThat(lock("q").count()).isOne();
+	}
+
+	@Test
+	void probeOfAnEarlierOutageIsNotWaitedFor() {
+		Lease probe = running();
+		probing(probe);
+		end(probe, false);
+		end(probe, true);
+		execute("update workhorse.queue_control set probe_at = until");
+		assertThat(lock("q").count()).isOne();
 	}
 
 	@Test

@@ -33,6 +33,14 @@ class OwnedAttemptsIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
+	void recordedResultOfAProbeWakesTheNextProbe() {
+		Attempt probe = attempt();
+		probe.markAsProbe();
+		record(probe, "succeeded");
+		assertThat(this.told).containsExactly("pause change");
+	}
+
+	@Test
 	void retryIsAnnouncedWithItsDelay() {
 		this.owned.onResultRecorded(AttemptResult.retried(attempt(), "{}", MINUTE, Duration.ZERO),
 				Ending.of(Ending.Kind.RETRIED));
