@@ -107,7 +107,7 @@ final class Savepoints {
 	}
 
 	/**
-	 * What a job sees as its own transaction. It is really a savepoint inside the test's
+	 * The transaction that a job takes for its own. It is really a savepoint inside the test's
 	 * transaction.
 	 */
 	final class Transaction {
