@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * What the command line asks for.
  *
  * @param only the names of the workloads to run, none for all
- * @param warmUp how many rounds of requests do not count
+ * @param warmUp how many passes a case may take to become steady, see {@link WarmUp}
  * @param rounds how often each workload measures each contender
  * @param each how long one measurement of a rate lasts
  * @param scale what numbers of jobs are multiplied by
@@ -27,7 +27,7 @@ record Arguments(List<String> only, int warmUp, int rounds, Duration each, doubl
 
 	static Arguments parse(String... args) {
 		List<String> only = new ArrayList<>();
-		int warmUp = 4;
+		int warmUp = 10;
 		int rounds = 5;
 		Duration each = Duration.ofSeconds(2);
 		double scale = 1;

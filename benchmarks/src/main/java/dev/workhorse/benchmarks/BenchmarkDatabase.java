@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
+import javax.sql.DataSource;
+
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.runtime.Workhorse;
@@ -23,7 +25,7 @@ final class BenchmarkDatabase implements AutoCloseable {
 
 	private static final Map<String, String> SETTINGS = Map.of("fsync", "on", "synchronous_commit", "on",
 			"shared_buffers", "512MB", "min_wal_size", "2GB", "max_wal_size", "8GB", "checkpoint_timeout", "1h",
-			"max_connections", "200", "shared_preload_libraries", "pg_stat_statements");
+			"max_connections", "400", "shared_preload_libraries", "pg_stat_statements");
 
 	/** As the auto-configuration sets them on the worker's own connections. */
 	static final String PLANNER_SETTINGS = "set enable_seqscan = off; set enable_bitmapscan = off; "
@@ -123,6 +125,13 @@ final class BenchmarkDatabase implements AutoCloseable {
 
 	JdbcTemplate jdbc() {
 		return this.jdbc;
+	}
+
+	/**
+	 * Return the pool for preparations, whose round trips are not counted.
+	 */
+	DataSource dataSource() {
+		return this.database.dataSource();
 	}
 
 	String jdbcUrl() {

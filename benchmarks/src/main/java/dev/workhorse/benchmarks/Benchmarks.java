@@ -1,6 +1,9 @@
 package dev.workhorse.benchmarks;
 
+import java.time.Duration;
 import java.util.List;
+
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs the workloads and writes what it finds into the report. No test: figures depend on
@@ -23,10 +26,16 @@ public final class Benchmarks {
 	/**
 	 * Run the workloads that the arguments name, or all.
 	 */
-	public static void main(String[] args) throws Exception {
-		run(Arguments.parse(args));
-		// some peers leave threads behind
-		System.exit(0);
+	public static void main(String[] args) {
+		// the JVM must be told to exit, because some peers leave threads behind
+		try {
+			run(Arguments.parse(args));
+			System.exit(0);
+		}
+		catch (Exception | AssertionError ex) {
+			LoggerFactory.getLogger(Benchmarks.class).error("A benchmark failed", ex);
+			System.exit(1);
+		}
 	}
 
 	static void run(Arguments arguments) throws Exception {
@@ -50,10 +59,13 @@ public final class Benchmarks {
 			for (Workload workload : WORKLOADS) {
 				if (arguments.only().isEmpty() || arguments.only().contains(workload.name())) {
 					System.out.println("Runs " + workload.name());
+					long start = System.nanoTime();
 					database.truncate();
 					Section section = workload.run(database, arguments);
 					database.closePools();
 					System.out.println(section.markdown());
+					System.out.printf("%s took %d s%n", workload.name(),
+							Duration.ofNanos(System.nanoTime() - start).toSeconds());
 					String table = section.markdown().strip();
 					String method = arguments.method(Versions.in(table) + ", " + database.facts());
 					// a part of a table must not replace the whole

@@ -1,5 +1,6 @@
 package dev.workhorse.benchmarks;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -8,6 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,12 +25,15 @@ final class Comparison {
 
 	private final Runnable beforeRound;
 
+	private final WarmUp warmUp;
+
 	private final List<Case> cases = new ArrayList<>();
 
 	Comparison(BenchmarkDatabase database, Arguments arguments, Runnable beforeRound) {
 		this.database = database;
 		this.arguments = arguments;
 		this.beforeRound = beforeRound;
+		this.warmUp = new WarmUp(arguments);
 	}
 
 	/**
@@ -71,30 +76,33 @@ final class Comparison {
 	}
 
 	/**
-	 * Run all cases: some rounds to warm up, then those that count.
+	 * Warm up each case, then run the rounds that count.
 	 */
 	Comparison run() {
-		for (int round = 0; round < this.arguments.warmUp(); round++) {
-			round();
+		if (this.arguments.warmUp() > 0) {
+			this.beforeRound.run();
+			this.cases.forEach((each) -> this.warmUp.run(each.title(), () -> measure(each, new Costs())));
 		}
-		this.cases.forEach(Case::forget);
 		for (int round = 0; round < this.arguments.rounds(); round++) {
-			round();
+			this.beforeRound.run();
+			this.cases.forEach((each) -> each.rates.add(measure(each, each.costs)));
 		}
 		return this;
 	}
 
-	private void round() {
-		this.beforeRound.run();
-		for (Case measured : this.cases) {
-			measured.before.run();
-			Usage before = Usage.read(this.database.jdbc());
-			long start = System.nanoTime();
-			long made = decisions(measured, start + this.arguments.each().toNanos());
-			double seconds = (System.nanoTime() - start) / 1e9;
-			Usage used = Usage.read(this.database.jdbc()).since(before);
-			measured.add(made, made / seconds, used);
-		}
+	/**
+	 * Run a case once, and add the database's work to the given costs.
+	 * @return the decisions a second
+	 */
+	private double measure(Case measured, Costs costs) {
+		measured.before.run();
+		Usage before = Usage.read(this.database.jdbc());
+		Supplier<Duration> time = this.database.serverTimeFromNow();
+		long start = System.nanoTime();
+		long made = decisions(measured, start + this.arguments.each().toNanos());
+		double seconds = (System.nanoTime() - start) / 1e9;
+		costs.add(made, time.get(), Usage.read(this.database.jdbc()).since(before));
+		return made / seconds;
 	}
 
 	private static long decisions(Case measured, long deadline) {
@@ -131,9 +139,28 @@ final class Comparison {
 			String elsewhere = measured.figuresIn;
 			table.append("| %s | %d | %s | %s | %s |%n".formatted(measured.name, measured.threads,
 					(elsewhere != null) ? "see [%1$s](#%1$s)".formatted(elsewhere) : measured.rates.spread(),
-					ratios(measured), (elsewhere != null) ? " |  | " : measured.used.perEach(measured.decisions)));
+					ratios(measured), (elsewhere != null) ? " |  | " : measured.costs.usageCells()));
 		}
-		return table.toString();
+		return table + warmUpNote();
+	}
+
+	String warmUpNote() {
+		return this.warmUp.note();
+	}
+
+	Figures rates(String name, int threads) {
+		return find(name, threads).rates;
+	}
+
+	Costs costs(String name, int threads) {
+		return find(name, threads).costs;
+	}
+
+	private Case find(String name, int threads) {
+		return this.cases.stream()
+			.filter((each) -> each.name.equals(name) && each.threads == threads)
+			.findFirst()
+			.orElseThrow();
 	}
 
 	private String ratios(Case measured) {
@@ -149,12 +176,10 @@ final class Comparison {
 	}
 
 	Chart chart(String title) {
-		return Chart.bars(title,
-				this.cases.stream()
-					.filter((measured) -> measured.figuresIn == null)
-					.map((measured) -> new Chart.Bar(measured.name + ", threads: " + measured.threads,
-							measured.rates.median(), !measured.against.isEmpty()))
-					.toList());
+		return Chart.bars(title, this.cases.stream()
+			.filter((measured) -> measured.figuresIn == null)
+			.map((measured) -> new Chart.Bar(measured.title(), measured.rates.median(), !measured.against.isEmpty()))
+			.toList());
 	}
 
 	/**
@@ -174,11 +199,9 @@ final class Comparison {
 
 		private @Nullable String figuresIn;
 
-		private Figures rates = new Figures();
+		private final Figures rates = new Figures();
 
-		private Usage used = Usage.NONE;
-
-		private long decisions;
+		private final Costs costs = new Costs();
 
 		private Case(String name, int threads, List<String> against, Work work, Runnable before) {
 			this.name = name;
@@ -188,16 +211,8 @@ final class Comparison {
 			this.before = before;
 		}
 
-		private void add(long made, double rate, Usage usage) {
-			this.rates.add(rate);
-			this.used = this.used.plus(usage);
-			this.decisions += made;
-		}
-
-		private void forget() {
-			this.rates = new Figures();
-			this.used = Usage.NONE;
-			this.decisions = 0;
+		private String title() {
+			return this.name + ", threads: " + this.threads;
 		}
 
 	}

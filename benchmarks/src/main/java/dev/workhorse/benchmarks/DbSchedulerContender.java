@@ -29,13 +29,12 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.Resource;
-import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
 /**
  * db-scheduler.
  */
-final class DbSchedulerContender implements SteadyContender {
+final class DbSchedulerContender implements Contender {
 
 	private static final Resource TABLE = new ClassPathResource("db-scheduler.sql", DbSchedulerContender.class);
 
@@ -47,7 +46,7 @@ final class DbSchedulerContender implements SteadyContender {
 
 	private final BenchmarkDatabase database;
 
-	private Duration poll;
+	private final Duration poll;
 
 	private final SchedulerClient client;
 
@@ -68,11 +67,6 @@ final class DbSchedulerContender implements SteadyContender {
 	private @Nullable HikariDataSource pool;
 
 	private @Nullable Scheduler scheduler;
-
-	private @Nullable Orders orders;
-
-	/** Joins the transactions of the running node, as the starter's data source does. */
-	private @Nullable SchedulerClient joining;
 
 	DbSchedulerContender(BenchmarkDatabase database) {
 		this(database, POLL);
@@ -95,13 +89,6 @@ final class DbSchedulerContender implements SteadyContender {
 			.build();
 	}
 
-	/**
-	 * Use another interval from the next start on.
-	 */
-	void pollEvery(Duration interval) {
-		this.poll = interval;
-	}
-
 	@Override
 	public String name() {
 		return "db-scheduler";
@@ -109,8 +96,12 @@ final class DbSchedulerContender implements SteadyContender {
 
 	@Override
 	public String settings() {
-		return "`pollUsingLockAndFetch(%.0f, %.0f)`, %d threads, a pool of %d, poll interval %d ms, immediate execution"
-			.formatted(LOWER, UPPER, WORKERS, WORKERS + 4, this.poll.toMillis());
+		return settings(this.poll) + ", a pool of " + (WORKERS + 4);
+	}
+
+	static String settings(Duration poll) {
+		return "`pollUsingLockAndFetch(%.0f, %.0f)`, %d threads, poll interval %d ms, immediate execution"
+			.formatted(LOWER, UPPER, WORKERS, poll.toMillis());
 	}
 
 	private TaskInstance<Payload> instance(String key, Payload payload) {
@@ -122,23 +113,6 @@ final class DbSchedulerContender implements SteadyContender {
 		Scheduler running = this.scheduler;
 		SchedulerClient through = (running != null) ? running : this.client;
 		through.scheduleIfNotExists(instance(key, payload), Instant.now());
-	}
-
-	/**
-	 * Immediate execution would look for the job before the commit and miss it. So this
-	 * uses a plain client, and wakes the scheduler after the commit.
-	 */
-	@Override
-	public void enqueueInTransaction(String key, Payload payload) {
-		Objects.requireNonNull(this.orders)
-			.place(payload.number(), () -> Objects.requireNonNull(this.joining)
-				.scheduleIfNotExists(instance(key, payload), Instant.now()));
-		Objects.requireNonNull(this.scheduler).triggerCheckForDueExecutions();
-	}
-
-	@Override
-	public void enqueueOnWebNode(String key, Payload payload) {
-		this.client.scheduleIfNotExists(instance(key, payload), Instant.now());
 	}
 
 	@Override
@@ -168,8 +142,6 @@ final class DbSchedulerContender implements SteadyContender {
 		this.handler = handling;
 		HikariDataSource opened = this.database.pool(WORKERS + 4);
 		this.pool = opened;
-		this.orders = new Orders(opened);
-		this.joining = client(new TransactionAwareDataSourceProxy(opened));
 		this.scheduler = start(Scheduler.create(opened, this.task, this.recurring), this.poll, ended);
 	}
 
@@ -200,14 +172,6 @@ final class DbSchedulerContender implements SteadyContender {
 			this.pool.close();
 			this.pool = null;
 		}
-	}
-
-	/**
-	 * It has deleted each job with its result.
-	 */
-	@Override
-	public Duration cleanUp() {
-		return this.database.vacuum("scheduled_tasks");
 	}
 
 	@Override

@@ -20,6 +20,9 @@ final class DrainWorkload implements Workload {
 	/** What is slow is given a part of the jobs. */
 	private static final int SLOW_SHARE = 10;
 
+	/** A pass of the warm-up has a fifth of the jobs. */
+	private static final int WARM_UP_SHARE = 5;
+
 	private final String name;
 
 	private final int jobs;
@@ -36,7 +39,7 @@ final class DrainWorkload implements Workload {
 	}
 
 	static Workload noOp() {
-		return new DrainWorkload("drain", 100_000, false, Duration.ZERO);
+		return new DrainWorkload("drain", 50_000, false, Duration.ZERO);
 	}
 
 	static Workload payloads() {
@@ -56,23 +59,29 @@ final class DrainWorkload implements Workload {
 				Contender dbScheduler = new DbSchedulerContender(database);
 				Contender jobRunr = new JobRunrContender(database)) {
 			List<Contender> contenders = List.of(dbScheduler, jobRunr, workhorse);
-			for (int round = 0; round <= arguments.rounds(); round++) {
+			WarmUp warmUp = new WarmUp(arguments);
+			for (Contender contender : contenders) {
+				int number = arguments.jobs(jobsOf(contender) / WARM_UP_SHARE);
+				warmUp.run(contender.name(), () -> drain(database, contender, number).rate());
+			}
+			for (int round = 0; round < arguments.rounds(); round++) {
 				for (Contender contender : contenders) {
-					int number = arguments.jobs((contender == jobRunr) ? this.jobs / SLOW_SHARE : this.jobs);
-					String used = drain(database, contender, number,
-							rates.computeIfAbsent(contender, (key) -> new Figures()));
-					usages.put(contender, used);
-				}
-				if (round == 0) {
-					rates.clear();
+					Drained drained = drain(database, contender, arguments.jobs(jobsOf(contender)));
+					rates.computeIfAbsent(contender, (key) -> new Figures()).add(drained.rate());
+					usages.put(contender, drained.usage());
 				}
 			}
-			return section(contenders, workhorse, rates, usages);
+			contenders.forEach(Contender::truncate);
+			Section section = section(contenders, workhorse, rates, usages);
+			return new Section(section.markdown().strip() + "\n" + warmUp.note(), section.chart());
 		}
 	}
 
-	private String drain(BenchmarkDatabase database, Contender contender, int number, Figures rates)
-			throws InterruptedException {
+	private int jobsOf(Contender contender) {
+		return (contender instanceof JobRunrContender) ? this.jobs / SLOW_SHARE : this.jobs;
+	}
+
+	private Drained drain(BenchmarkDatabase database, Contender contender, int number) throws InterruptedException {
 		contender.truncate();
 		contender.enqueueAll((this.large) ? Payload.webhooks(number)
 				: LongStream.range(0, number).mapToObj(Payload::small).toList());
@@ -89,8 +98,7 @@ final class DrainWorkload implements Workload {
 		if (!complete) {
 			throw new IllegalStateException(contender.name() + " has not ended " + done.getCount() + " jobs");
 		}
-		rates.add(left / seconds);
-		return used.perEach(number);
+		return new Drained(left / seconds, used.perEach(number));
 	}
 
 	private void work() {
@@ -105,7 +113,7 @@ final class DrainWorkload implements Workload {
 				"| system | jobs a second | Workhorse against it | WAL bytes a job | statements a job |"
 						+ " round trips a job |\n|---|---|---|---|---|---|\n");
 		List<Chart.Bar> bars = new ArrayList<>();
-		StringBuilder settings = new StringBuilder("\n");
+		StringBuilder settings = new StringBuilder();
 		for (Contender contender : contenders) {
 			Figures own = rates.getOrDefault(contender, new Figures());
 			String ratio = (contender == workhorse) ? ""
@@ -118,6 +126,10 @@ final class DrainWorkload implements Workload {
 		// the settings are the same for both sizes of payloads
 		String text = (this.large) ? table.toString() : table.append(settings).toString();
 		return new Section(text, Chart.bars("Jobs worked off in a second", bars));
+	}
+
+	private record Drained(double rate, String usage) {
+
 	}
 
 }

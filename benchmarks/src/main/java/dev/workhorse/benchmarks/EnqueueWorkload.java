@@ -83,26 +83,21 @@ final class EnqueueWorkload implements Workload {
 				  fingerprint bytea not null, created_at timestamptz not null default now()
 				)
 				""");
-		try (Contender jobRunr = new JobRunrContender(database)) {
-			Comparison comparison = new Comparison(database, arguments,
-					() -> reset(database, workhorse.queue(), jobRunr));
-			for (int threads : new int[] { 1, 8, CONNECTIONS, MANY_THREADS }) {
-				comparison.add(INSERT, threads, () -> insert(pool))
-					.add(jobRunr.name(), threads, () -> newKey(jobRunr))
-					.add("new key", threads, () -> enqueue(workhorse.queue(), "new-" + number()), INSERT,
-							jobRunr.name());
-				if (RequestsWorkload.NEW_KEY_THREADS.contains(threads)) {
-					comparison.figuresIn("requests");
-				}
+		Comparison comparison = new Comparison(database, arguments, () -> reset(database, workhorse.queue()));
+		for (int threads : new int[] { 1, 8, CONNECTIONS, MANY_THREADS }) {
+			comparison.add(INSERT, threads, () -> insert(pool))
+				.add("new key", threads, () -> enqueue(workhorse.queue(), "new-" + number()), INSERT);
+			if (RequestsWorkload.NEW_KEY_THREADS.contains(threads)) {
+				comparison.figuresIn("requests");
 			}
-			inTransaction(comparison, pool, workhorse.queue());
-			repeated(comparison, pool, workhorse.queue());
-			merged(comparison, database, workhorse);
-			batches(comparison, workhorse.queue());
-			comparison.run();
-			database.jdbc().execute("drop table bare");
-			return new Section(comparison.table(), comparison.chart("Requests decided in a second"));
 		}
+		inTransaction(comparison, pool, workhorse.queue());
+		repeated(comparison, pool, workhorse.queue());
+		merged(comparison, database, workhorse);
+		batches(comparison, workhorse.queue());
+		comparison.run();
+		database.jdbc().execute("drop table bare");
+		return new Section(comparison.table(), comparison.chart("Requests decided in a second"));
 	}
 
 	/** As a service does: a row of its own and the job, in one transaction. */
@@ -124,11 +119,8 @@ final class EnqueueWorkload implements Workload {
 	private void repeated(Comparison comparison, HikariDataSource pool, Queue queue) {
 		for (int threads : new int[] { 1, 8, CONNECTIONS }) {
 			comparison.add(SELECT, threads, () -> select(pool))
-				.add("replay of one key", threads, () -> enqueue(queue, "held"), SELECT);
-			if (threads == CONNECTIONS) {
-				comparison.figuresIn("requests");
-			}
-			comparison.add("conflict with one key", threads, () -> conflict(queue), SELECT);
+				.add("replay of one key", threads, () -> enqueue(queue, "held"), SELECT)
+				.add("conflict with one key", threads, () -> conflict(queue), SELECT);
 		}
 		comparison.add("`select 1`, all at once", CONNECTIONS, allAtOnce((key) -> select(pool)))
 			.add("new key, the same for all, all at once", CONNECTIONS,
@@ -147,18 +139,16 @@ final class EnqueueWorkload implements Workload {
 
 	private void batches(Comparison comparison, Queue queue) {
 		comparison.add("batches of 1,000 without keys", 1, () -> batch(queue, false))
-			.add("batches of 1,000 new keys", 1, () -> batch(queue, true), "batches of 1,000 without keys")
-			.figuresIn("requests");
+			.add("batches of 1,000 new keys", 1, () -> batch(queue, true), "batches of 1,000 without keys");
 	}
 
 	private long number() {
 		return this.numbers.incrementAndGet();
 	}
 
-	private void reset(BenchmarkDatabase database, Queue queue, Contender peer) {
+	private void reset(BenchmarkDatabase database, Queue queue) {
 		database.jdbc().execute("truncate bare");
 		database.truncate();
-		peer.truncate();
 		database.checkpoint();
 		enqueue(queue, "held");
 		throttle(queue);
@@ -193,12 +183,6 @@ final class EnqueueWorkload implements Workload {
 		catch (SQLException ex) {
 			throw new IllegalStateException(ex);
 		}
-	}
-
-	private int newKey(Contender contender) {
-		long number = number();
-		contender.enqueue("new-" + number, Payload.small(number));
-		return 1;
 	}
 
 	private static int enqueue(Queue queue, String key) {

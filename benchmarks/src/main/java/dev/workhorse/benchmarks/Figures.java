@@ -16,10 +16,6 @@ final class Figures {
 		this.values.add(value);
 	}
 
-	double last() {
-		return this.values.get(this.values.size() - 1);
-	}
-
 	/**
 	 * The middle value, or the mean of the two in the middle.
 	 */

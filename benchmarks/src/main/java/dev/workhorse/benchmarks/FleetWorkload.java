@@ -1,52 +1,33 @@
 package dev.workhorse.benchmarks;
 
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.BiConsumer;
-import java.util.function.Supplier;
-
-import org.jspecify.annotations.Nullable;
+import java.util.StringJoiner;
 
 /**
- * Measures what a job costs the database when several nodes share a queue, and jobs
- * arrive at random times.
+ * Measures how more nodes and a limit per key change the database's work for a job that
+ * is enqueued in a transaction.
  */
 final class FleetWorkload implements Workload {
 
-	private static final String PEER = "db-scheduler";
+	private static final int NODES = 10;
 
-	private static final String WORKHORSE = "workhorse";
+	private static final int WEB_NODES = 2;
 
-	private static final List<String> SYSTEMS = List.of(PEER, WORKHORSE);
+	private static final List<JobSystem> SYSTEMS = List.of(JobSystem.WORKHORSE, JobSystem.DB_SCHEDULER);
 
-	private static final List<Shape> SHAPES = List.of(new Shape("identical", 0, QueueLimit.NONE, SteadyWorkload.POLL),
-			new Shape("workers", 2, QueueLimit.NONE, SteadyWorkload.POLL_FOR_WEB_NODE),
-			new Shape("per-key", 0, QueueLimit.PER_KEY, null));
+	private static final List<QueueLimit> LIMITS = List.of(QueueLimit.NONE, QueueLimit.PER_KEY, QueueLimit.ORDERED);
 
-	private static final List<Integer> NODES = List.of(1, 3, 10);
+	private static final String IDENTICAL = "identical";
 
-	private static final List<Integer> RATES = List.of(200, 20);
+	private static final String WORKERS = "workers";
 
-	private static final int WARM_UP_RATE = 400;
+	private static final List<String> SHAPES = List.of(IDENTICAL, WORKERS);
 
-	private static final String HEADER = """
-			| shape | nodes | jobs a second | system | statements a job | database CPU a job, µs \
-			| against db-scheduler | start delay, p50 ms | p99 ms |
-			|---|--:|--:|---|--:|--:|--:|--:|--:|
-			""";
+	/** Is measured for the ratios, but has no row: {@code steady} has its figures. */
+	private static final Fleet ONE_NODE = workhorse(1, 0, QueueLimit.NONE);
 
-	private final SteadyFlow flow = new SteadyFlow();
-
-	/** The systems whose code has run in this JVM. */
-	private final Set<String> compiled = new HashSet<>();
+	private static final String HEADER = "| nodes | system | " + FleetComparison.COLUMNS
+			+ " |\n|---|---|--:|---|--:|--:|--:|--:|\n";
 
 	@Override
 	public String name() {
@@ -55,114 +36,66 @@ final class FleetWorkload implements Workload {
 
 	@Override
 	public Section run(BenchmarkDatabase database, Arguments arguments) {
-		Cases cases = arguments.cases();
-		cases.check(SHAPES, NODES, RATES, SYSTEMS);
-		database.jdbc().execute(Orders.CREATE);
-		DbSchedulerContender.createTable(database);
+		List<Fleet> fleets = fleets(arguments);
+		FleetComparison comparison = new FleetComparison(database, arguments, fleets).run();
 		StringBuilder table = new StringBuilder(HEADER);
-		for (Shape shape : cases.of(SHAPES)) {
-			for (int nodes : cases.of(NODES)) {
-				Map<String, Map<Integer, Result>> results = new LinkedHashMap<>();
-				for (String system : cases.of(SYSTEMS)) {
-					if (system.equals(WORKHORSE) || shape.peerPoll() != null) {
-						results.put(system, measure(database, arguments, new Fleet(shape, nodes, system)));
-					}
-				}
-				for (int rate : cases.of(RATES)) {
-					Result peer = results.getOrDefault(PEER, Map.of()).get(rate);
-					results.forEach((system, byRate) -> table.append("| %s | %d | %d | %s |%n".formatted(shape, nodes,
-							rate, Objects.requireNonNull(byRate.get(rate)).cells(system, peer))));
-				}
+		for (Fleet fleet : fleets) {
+			if (!fleet.equals(ONE_NODE) || !arguments.cases().words().isEmpty()) {
+				String limit = (fleet.limit() != QueueLimit.NONE) ? ", " + fleet.limit().cell() : "";
+				table.append("| %s | %s | %s |%n".formatted(fleet.nodes(), fleet.system().title() + limit,
+						comparison.cells(fleet, ratios(comparison, fleet))));
 			}
 		}
-		database.jdbc().execute("drop table orders; truncate scheduled_tasks");
-		return new Section(table.toString(), null);
+		DbSchedulerNode.reset(database);
+		return new Section(table + comparison.warmUpNote(), null);
 	}
 
-	private Map<Integer, Result> measure(BenchmarkDatabase database, Arguments arguments, Fleet fleet) {
-		database.truncate();
-		database.jdbc().execute("truncate orders, scheduled_tasks");
-		database.checkpoint();
-		List<FleetNode> nodes = new ArrayList<>();
-		try {
-			int webNodes = fleet.shape().webNodes();
-			for (int i = 0; i < webNodes + fleet.nodes(); i++) {
-				nodes.add(fleet.startNode(database, this.flow, i >= webNodes));
+	private static List<Fleet> fleets(Arguments arguments) {
+		int many = (int) Math.max(2, NODES * Math.min(1, arguments.scale()));
+		List<Fleet> all = List.of(ONE_NODE, workhorse(1, 0, QueueLimit.PER_KEY), workhorse(1, 0, QueueLimit.ORDERED),
+				dbScheduler(many, 0), workhorse(many, 0, QueueLimit.NONE), workhorse(many, 0, QueueLimit.PER_KEY),
+				workhorse(many, 0, QueueLimit.ORDERED), dbScheduler(many, WEB_NODES),
+				workhorse(many, WEB_NODES, QueueLimit.NONE));
+		Cases cases = arguments.cases();
+		List<Integer> nodes = List.of(1, many);
+		cases.check(SHAPES, nodes, LIMITS, SYSTEMS);
+		return all.stream()
+			.filter((fleet) -> cases.of(SHAPES).contains((fleet.webNodes() > 0) ? WORKERS : IDENTICAL)
+					&& cases.of(nodes).contains(fleet.workers()) && cases.of(LIMITS).contains(fleet.limit())
+					&& cases.of(SYSTEMS).contains(fleet.system()))
+			.toList();
+	}
+
+	private static String ratios(FleetComparison comparison, Fleet fleet) {
+		StringJoiner ratios = new StringJoiner("<br>");
+		for (Baseline baseline : baselines(fleet)) {
+			if (comparison.contains(baseline.fleet())) {
+				ratios.add(comparison.costs(fleet).against(comparison.costs(baseline.fleet()), baseline.name()));
 			}
-			int accepting = (webNodes > 0) ? webNodes : nodes.size();
-			BiConsumer<String, Payload> enqueue = (key, payload) -> nodes
-				.get(ThreadLocalRandom.current().nextInt(accepting))
-				.enqueue()
-				.accept(key, payload);
-			int compiling = (this.compiled.add(fleet.system())) ? arguments.warmUp() : 0;
-			this.flow.sendAtRandom(enqueue, WARM_UP_RATE, arguments.each().multipliedBy(2L + compiling));
-			Map<Integer, Result> results = new LinkedHashMap<>();
-			for (int rate : arguments.cases().of(RATES)) {
-				Result result = send(database, enqueue, rate, arguments.each().multipliedBy(SteadyFlow.LENGTH));
-				result.statements()
-					.print(fleet + " at " + rate + " a second, for each job", result.jobs(), arguments.statements());
-				results.put(rate, result);
-			}
-			return results;
 		}
-		finally {
-			nodes.parallelStream().forEach((node) -> node.stop().run());
-			database.closePools();
-		}
+		return ratios.toString();
 	}
 
-	private Result send(BenchmarkDatabase database, BiConsumer<String, Payload> enqueue, int rate, Duration length) {
-		Statements.reset(database.jdbc());
-		Supplier<Duration> time = database.serverTimeFromNow();
-		List<Double> delays = this.flow.sendAtRandom(enqueue, rate, length);
-		return new Result(delays, time.get(), Statements.read(database.jdbc()));
+	private static List<Baseline> baselines(Fleet fleet) {
+		if (fleet.system() != JobSystem.WORKHORSE || fleet.equals(ONE_NODE)) {
+			return List.of();
+		}
+		if (fleet.limit() != QueueLimit.NONE) {
+			return List.of(new Baseline("no limit", workhorse(fleet.workers(), 0, QueueLimit.NONE)));
+		}
+		return List.of(new Baseline("one node", ONE_NODE),
+				new Baseline(JobSystem.DB_SCHEDULER.title(), dbScheduler(fleet.workers(), fleet.webNodes())));
 	}
 
-	/**
-	 * How a fleet is laid out.
-	 *
-	 * @param name its word for {@code --case}
-	 * @param webNodes how many further nodes accept the jobs; if none, the workers do
-	 * @param limit the limit of its queue
-	 * @param peerPoll how often db-scheduler polls, {@code null} if it lacks the feature
-	 */
-	private record Shape(String name, int webNodes, QueueLimit limit, @Nullable Duration peerPoll) {
-
-		@Override
-		public String toString() {
-			return this.name;
-		}
-
+	private static Fleet workhorse(int workers, int webNodes, QueueLimit limit) {
+		return new Fleet(JobSystem.WORKHORSE, workers, webNodes, limit, true);
 	}
 
-	private record Fleet(Shape shape, int nodes, String system) {
-
-		FleetNode startNode(BenchmarkDatabase database, SteadyFlow flow, boolean works) {
-			return (this.system.equals(PEER))
-					? FleetNode.dbScheduler(database, flow, Objects.requireNonNull(this.shape.peerPoll()), works)
-					: FleetNode.workhorse(database, flow, this.shape.limit(), works);
-		}
-
+	private static Fleet dbScheduler(int workers, int webNodes) {
+		return new Fleet(JobSystem.DB_SCHEDULER, workers, webNodes, QueueLimit.NONE, true);
 	}
 
-	private record Result(List<Double> delays, Duration time, Statements statements) {
-
-		int jobs() {
-			return this.delays.size();
-		}
-
-		double micros() {
-			return this.time.toNanos() / 1e3 / jobs();
-		}
-
-		String cells(String system, @Nullable Result peer) {
-			boolean own = system.equals(WORKHORSE);
-			String ratio = (own && peer != null) ? String.format(Locale.ROOT, "**%.2f**", micros() / peer.micros())
-					: "";
-			return String.format(Locale.ROOT, "%s | %.1f | %,.0f | %s | %.1f | %.1f", (own) ? "Workhorse" : system,
-					(double) this.statements.calls() / jobs() - Orders.STATEMENTS, micros(), ratio,
-					Figures.percentile(this.delays, 0.5), Figures.percentile(this.delays, 0.99));
-		}
+	private record Baseline(String name, Fleet fleet) {
 
 	}
 

@@ -7,6 +7,8 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
+import javax.sql.DataSource;
+
 import org.jobrunr.jobs.lambdas.JobRequest;
 import org.jobrunr.jobs.lambdas.JobRequestHandler;
 import org.jobrunr.jobs.mappers.JobMapper;
@@ -26,6 +28,9 @@ final class JobRunrContender implements Contender {
 
 	/** It allows no shorter one. */
 	private static final Duration POLL = Duration.ofSeconds(5);
+
+	static final String SETTINGS = "%d workers, poll interval %d s (its shortest), job requests".formatted(WORKERS,
+			POLL.toSeconds());
 
 	private static volatile LongConsumer handler = (number) -> {
 	};
@@ -49,8 +54,12 @@ final class JobRunrContender implements Contender {
 	private @Nullable BackgroundJobServer server;
 
 	JobRunrContender(BenchmarkDatabase database) {
+		this(database, database.pool(WORKERS + 4));
+	}
+
+	JobRunrContender(BenchmarkDatabase database, DataSource pool) {
 		this.database = database;
-		this.storage = new PostgresStorageProvider(database.pool(WORKERS + 4));
+		this.storage = new PostgresStorageProvider(pool);
 		this.storage.setJobMapper(new JobMapper(this.mapper));
 		this.scheduler = new JobRequestScheduler(this.storage);
 	}
@@ -62,8 +71,7 @@ final class JobRunrContender implements Contender {
 
 	@Override
 	public String settings() {
-		return "%d workers, a pool of %d, poll interval %d s (its shortest), job requests (no lambdas)"
-			.formatted(WORKERS, WORKERS + 4, POLL.toSeconds());
+		return SETTINGS + ", a pool of " + (WORKERS + 4);
 	}
 
 	@Override

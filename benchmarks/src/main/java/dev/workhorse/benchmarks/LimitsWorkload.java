@@ -13,9 +13,11 @@ import dev.workhorse.JobOptions;
  */
 final class LimitsWorkload implements Workload {
 
-	private static final int JOBS = 20_000;
+	private static final int JOBS = 15_000;
 
-	private static final int WORKING_JOBS = 5_000;
+	private static final int WORKING_JOBS = 3_000;
+
+	private static final int WARM_UP_JOBS = 5_000;
 
 	private static final Duration WORK = Duration.ofMillis(5);
 
@@ -30,14 +32,14 @@ final class LimitsWorkload implements Workload {
 	public Section run(BenchmarkDatabase database, Arguments arguments) throws Exception {
 		int jobs = arguments.jobs(JOBS);
 		int working = arguments.jobs(WORKING_JOBS);
-		for (int round = 0; round <= arguments.rounds(); round++) {
+		WarmUp warmUp = new WarmUp(arguments);
+		for (Limit limit : this.limits) {
+			warmUp.run(limit.kind().cell(), () -> rate(database, arguments.jobs(WARM_UP_JOBS), Duration.ZERO, limit));
+		}
+		for (int round = 0; round < arguments.rounds(); round++) {
 			for (Limit limit : this.limits) {
-				double idle = rate(database, jobs, Duration.ZERO, limit);
-				double busy = rate(database, working, WORK, limit);
-				if (round > 0) {
-					limit.idle().add(idle);
-					limit.busy().add(busy);
-				}
+				limit.idle().add(rate(database, jobs, Duration.ZERO, limit));
+				limit.busy().add(rate(database, working, WORK, limit));
 			}
 		}
 		database.truncate();
@@ -49,8 +51,10 @@ final class LimitsWorkload implements Workload {
 		this.limits.forEach((limit) -> table.append("| %s | %s | %s | %s | %s |%n".formatted(limit.kind().cell(),
 				limit.idle().spread(), limit.idle().against(none.idle()).ratio(), limit.busy().spread(),
 				limit.busy().against(none.busy()).ratio())));
-		return new Section(table + "\nJobs of 1,024 concurrency keys, %d at once. `concurrency-per-key` was 1."
-			.formatted(Contender.WORKERS), null);
+		return new Section(
+				table + warmUp.note() + "Jobs of 1,024 concurrency keys, %d at once. `concurrency-per-key` was 1."
+					.formatted(Contender.WORKERS),
+				null);
 	}
 
 	private static double rate(BenchmarkDatabase database, int jobs, Duration work, Limit limit)

@@ -24,10 +24,17 @@ final class OldSnapshotLimitsWorkload implements Workload {
 
 	private static final List<QueueLimit> LIMITS = List.of(QueueLimit.values());
 
+	/** The other limits cost about as much as one of these, and need {@code --case}. */
+	private static final List<QueueLimit> DEFAULT_LIMITS = List.of(QueueLimit.NONE, QueueLimit.ORDERED,
+			QueueLimit.RATE_PER_KEY);
+
 	private static final Duration GAP = Duration.ofMillis(50);
 
-	/** How many times {@code --millis} is measured: by default, two sweeps. */
-	private static final int LENGTH = 5;
+	/** How many times {@code --millis} a round lasts without a snapshot. */
+	private static final int LENGTH = 2;
+
+	/** The same under a snapshot, where a round of default length has two sweeps. */
+	private static final int LENGTH_UNDER_SNAPSHOT = 5;
 
 	/** Each start of a lone job is logged, and removed by a clean-up. */
 	private static final String LOG_STARTS = """
@@ -45,29 +52,29 @@ final class OldSnapshotLimitsWorkload implements Workload {
 		arguments.cases().check(LIMITS);
 		int ended = arguments.jobs(100_000);
 		StringBuilder table = new StringBuilder(String.format(Locale.ROOT, """
-				| limit | no snapshot: database CPU a job, ms | blocks | statements \
-				| %,d jobs after one: CPU, ms | blocks | statements | CPU against no snapshot |
-				|---|--:|--:|--:|--:|--:|--:|--:|
+				| limit | no snapshot: database CPU, µs | blocks | %,d jobs after one: CPU, µs | blocks | ratio |
+				|---|--:|--:|--:|--:|--:|
 				""", ended));
-		for (QueueLimit limit : arguments.cases().of(LIMITS)) {
+		WarmUp warmUp = new WarmUp(arguments);
+		for (QueueLimit limit : (arguments.cases().words().isEmpty()) ? DEFAULT_LIMITS : arguments.cases().of(LIMITS)) {
 			database.truncate();
 			database.jdbc().execute("truncate workhorse.start_log");
-			Cost without = measure(database, arguments, limit);
+			Rounds without = measure(database, arguments, warmUp, limit, false);
 			database.truncate();
 			try (Connection report = database.pool(1).getConnection()) {
 				OldSnapshotWorkload.holdSnapshot(report);
 				endJobs(database, limit, ended);
-				Cost with = measure(database, arguments, limit);
-				table.append(String.format(Locale.ROOT, "| %s | %s | %s | **%.1f** |%n", limit.cell(), without.cells(),
-						with.cells(), with.millis() / without.millis()));
+				Rounds with = measure(database, arguments, warmUp, limit, true);
+				table.append("| %s | %s | %s | %s |%n".formatted(limit.cell(), without.cells(), with.cells(),
+						with.micros().against(without.micros()).ratio()));
 			}
 			database.closePools();
 		}
-		return new Section(table.toString(), null);
+		return new Section(table + warmUp.note(), null);
 	}
 
 	private static void endJobs(BenchmarkDatabase database, QueueLimit limit, int jobs) {
-		String key = "'key-' || abs(mod(hashtext(id::text), %d))".formatted(FleetNode.KEYS);
+		String key = "'key-' || abs(mod(hashtext(id::text), %d))".formatted(WorkhorseNode.KEYS);
 		database.jdbc().execute(OldSnapshotWorkload.endWorkhorseJobs(queue(limit), key).formatted(jobs));
 		if (limit == QueueLimit.RATE || limit == QueueLimit.RATE_PER_KEY) {
 			database.jdbc().execute(LOG_STARTS.formatted((limit == QueueLimit.RATE) ? "''" : key));
@@ -82,10 +89,33 @@ final class OldSnapshotLimitsWorkload implements Workload {
 		return "lone-" + limit;
 	}
 
-	private static Cost measure(BenchmarkDatabase database, Arguments arguments, QueueLimit limit)
-			throws InterruptedException {
+	private static Rounds measure(BenchmarkDatabase database, Arguments arguments, WarmUp warmUp, QueueLimit limit,
+			boolean underSnapshot) throws InterruptedException {
 		database.checkpoint();
 		Semaphore ended = new Semaphore(0);
+		Workhorse node = start(database, limit, ended);
+		try {
+			String name = limit.cell() + ((underSnapshot) ? " under a snapshot" : "");
+			warmUp.run(name, () -> send(node, queue(limit), ended, arguments.each()));
+			Duration length = arguments.each().multipliedBy((underSnapshot) ? LENGTH_UNDER_SNAPSHOT : LENGTH);
+			Rounds rounds = new Rounds(new Figures(), new Figures());
+			for (int round = 0; round < arguments.rounds(); round++) {
+				Statements.reset(database.jdbc());
+				Supplier<Duration> time = database.serverTimeFromNow();
+				int jobs = send(node, queue(limit), ended, length);
+				rounds.micros().add(time.get().toNanos() / 1e3 / jobs);
+				Statements statements = Statements.read(database.jdbc());
+				rounds.blocks().add((double) statements.blocks() / jobs);
+				statements.print(name + ", for each of " + jobs + " jobs", jobs, arguments.statements());
+			}
+			return rounds;
+		}
+		finally {
+			node.stop(Duration.ofSeconds(10));
+		}
+	}
+
+	private static Workhorse start(BenchmarkDatabase database, QueueLimit limit, Semaphore ended) {
 		Workhorse node = limit.set(Workhorse.builder(database.pool(2)), queue(limit))
 			.workerDataSource(database.workerPool())
 			.workOn(JobOptions.DEFAULT_QUEUE, 0)
@@ -100,18 +130,7 @@ final class OldSnapshotLimitsWorkload implements Workload {
 			.handler(HandlerDefinition.of(WorkhorseContender.TYPE, Payload.class, (payload, context) -> null))
 			.build();
 		node.start();
-		try {
-			send(node, queue(limit), ended, arguments.each());
-			Statements.reset(database.jdbc());
-			Supplier<Duration> time = database.serverTimeFromNow();
-			int jobs = send(node, queue(limit), ended, arguments.each().multipliedBy(LENGTH));
-			Cost cost = new Cost(jobs, time.get(), Statements.read(database.jdbc()));
-			cost.statements().print(limit + ", for each of " + jobs + " jobs", jobs, arguments.statements());
-			return cost;
-		}
-		finally {
-			node.stop(Duration.ofSeconds(10));
-		}
+		return node;
 	}
 
 	/**
@@ -122,7 +141,7 @@ final class OldSnapshotLimitsWorkload implements Workload {
 		long end = System.nanoTime() + length.toNanos();
 		int jobs = 0;
 		do {
-			String key = "key-" + ThreadLocalRandom.current().nextInt(FleetNode.KEYS);
+			String key = "key-" + ThreadLocalRandom.current().nextInt(WorkhorseNode.KEYS);
 			node.queue()
 				.enqueue(WorkhorseContender.TYPE, Payload.small(jobs++),
 						EnqueueOptions.defaults().queue(queue).concurrencyKey(key));
@@ -135,15 +154,10 @@ final class OldSnapshotLimitsWorkload implements Workload {
 		return jobs;
 	}
 
-	private record Cost(int jobs, Duration time, Statements statements) {
-
-		double millis() {
-			return this.time.toNanos() / 1e6 / this.jobs;
-		}
+	private record Rounds(Figures micros, Figures blocks) {
 
 		String cells() {
-			return String.format(Locale.ROOT, "%.1f | %,d | %.1f", millis(), this.statements.blocks() / this.jobs,
-					(double) this.statements.calls() / this.jobs);
+			return this.micros.spread() + " | " + Figures.number(this.blocks.median());
 		}
 
 	}

@@ -14,11 +14,6 @@ final class Orders {
 
 	static final String CREATE = "create table if not exists orders (number bigint primary key, state text not null)";
 
-	/**
-	 * The calls that {@code pg_stat_statements} counts for the row and its transaction.
-	 */
-	static final int STATEMENTS = 2;
-
 	private final JdbcTemplate jdbc;
 
 	private final TransactionTemplate transaction;

@@ -1,10 +1,10 @@
 package dev.workhorse.benchmarks;
 
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
-import java.util.function.LongConsumer;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import dev.workhorse.EnqueueOptions;
@@ -13,7 +13,8 @@ import dev.workhorse.Queue;
 import dev.workhorse.runtime.Workhorse;
 
 /**
- * Compares the requests that most applications make with those of db-scheduler.
+ * Compares how each system accepts a job with a new key, and how it answers a repeat. No
+ * node runs the jobs.
  */
 final class RequestsWorkload implements Workload {
 
@@ -22,17 +23,30 @@ final class RequestsWorkload implements Workload {
 	/** The numbers of threads at which new keys are measured. */
 	static final List<Integer> NEW_KEY_THREADS = List.of(1, THREADS);
 
-	private static final int BATCH = 1_000;
+	private static final String NEW_KEY = "new-key";
 
-	/** Far more than a node remembers, so each repeat finds its key unknown. */
-	private static final int FOREIGN_KEYS = 50_000;
+	private static final String REPEAT = "repeat";
 
-	/** Makes about 4 KB of JSON. */
-	private static final int ORDER_LINES = 80;
+	private static final List<String> KINDS = List.of(NEW_KEY, REPEAT);
 
-	private static final String EXISTING = "db-scheduler: repeat of one instance";
+	/** One thread comes first, because it leaves a core to the JIT compiler. */
+	private static final List<Request> REQUESTS = List.of(new Request(NEW_KEY, 1), new Request(NEW_KEY, THREADS),
+			new Request(REPEAT, THREADS));
 
-	private final AtomicLong numbers = new AtomicLong(FOREIGN_KEYS);
+	private static final List<JobSystem> SYSTEMS = List.of(JobSystem.values());
+
+	/** Far more than a node of Workhorse remembers, so each repeat is new to the node. */
+	private static final int REPEATED_KEYS = 50_000;
+
+	/** The peers remember no keys, and get theirs one by one. */
+	private static final int REPEATED_KEYS_OF_PEERS = 5_000;
+
+	private static final String HEADER = """
+			| request | threads | system | a second | database CPU, µs | ratio | WAL bytes | round trips |
+			|---|--:|---|--:|--:|---|--:|--:|
+			""";
+
+	private final AtomicLong numbers = new AtomicLong(REPEATED_KEYS);
 
 	@Override
 	public String name() {
@@ -41,93 +55,90 @@ final class RequestsWorkload implements Workload {
 
 	@Override
 	public Section run(BenchmarkDatabase database, Arguments arguments) {
-		Queue queue = Workhorse.builder(database.pool(THREADS)).build().queue();
-		try (Contender peer = new DbSchedulerContender(database)) {
-			peer.truncate();
-			int foreign = Math.min(FOREIGN_KEYS, arguments.jobs(FOREIGN_KEYS));
-			Queue otherNode = Workhorse.builder(database.pool(1)).build().queue();
-			for (int first = 0; first < foreign; first += BATCH) {
-				otherNode.enqueueAll(batch(first));
-				peer.enqueueAll(payloads(first));
-			}
-			database.settle();
-			Comparison comparison = new Comparison(database, arguments, () -> {
-			});
-			newKeys(comparison, queue, peer);
-			repeats(comparison, queue, peer, foreign);
-			batches(comparison, queue, peer);
-			String table = comparison.run().table();
-			peer.truncate();
-			return new Section(table, null);
-		}
-	}
-
-	private void newKeys(Comparison comparison, Queue queue, Contender peer) {
-		String theirs = "db-scheduler: new instance";
-		for (int threads : NEW_KEY_THREADS) {
-			comparison.add(theirs, threads, numbered((number) -> enqueue(peer, number)))
-				.add("new key", threads, numbered((number) -> enqueue(queue, number)), theirs);
-		}
-	}
-
-	private void repeats(Comparison comparison, Queue queue, Contender peer, int foreign) {
-		String theirs = "db-scheduler: repeats of many instances";
-		Order order = new Order("A-4711",
-				IntStream.range(0, ORDER_LINES).mapToObj((i) -> new Line("40063813339" + i, i % 7, "12.50")).toList());
-		comparison.add(theirs, THREADS, numbered((number) -> enqueue(peer, number % foreign)))
-			.add("repeat of a key that another node accepted", THREADS,
-					numbered((number) -> enqueue(queue, number % foreign)), theirs)
-			.add(EXISTING, THREADS, numbered((number) -> enqueue(peer, 0)))
-			.add("repeat of a key that this node has seen", THREADS, numbered((number) -> enqueue(queue, 0)), EXISTING)
-			.add("the same with a payload of 4 KB", THREADS, numbered(
-					(number) -> queue.enqueue(WorkhorseContender.TYPE, order, EnqueueOptions.idempotencyKey("large"))),
-					EXISTING);
-	}
-
-	private void batches(Comparison comparison, Queue queue, Contender peer) {
-		String theirs = "db-scheduler: batches of 1,000 without a check";
-		comparison.add(theirs, 1, () -> {
-			peer.enqueueAll(payloads(this.numbers.getAndAdd(BATCH)));
-			return BATCH;
-		})
-			.add("batches of 1,000 new keys", 1, () -> queue.enqueueAll(batch(this.numbers.getAndAdd(BATCH))).size(),
-					theirs);
-	}
-
-	private IntSupplier numbered(LongConsumer request) {
-		return () -> {
-			request.accept(this.numbers.getAndIncrement());
-			return 1;
-		};
-	}
-
-	private static void enqueue(Contender peer, long number) {
-		peer.enqueue("job-" + number, Payload.small(number));
-	}
-
-	private static void enqueue(Queue queue, long number) {
-		queue.enqueue(WorkhorseContender.TYPE, Payload.small(number), key(number));
-	}
-
-	private static EnqueueOptions key(long number) {
-		return EnqueueOptions.idempotencyKey("job-" + number);
-	}
-
-	private static List<Payload> payloads(long first) {
-		return LongStream.range(first, first + BATCH).mapToObj(Payload::small).toList();
-	}
-
-	private static List<EnqueueRequest> batch(long first) {
-		return payloads(first).stream()
-			.map((payload) -> new EnqueueRequest(WorkhorseContender.TYPE, payload, key(payload.number())))
+		Cases cases = arguments.cases();
+		cases.check(KINDS, NEW_KEY_THREADS, SYSTEMS);
+		List<Request> requests = REQUESTS.stream()
+			.filter((request) -> cases.of(KINDS).contains(request.kind())
+					&& cases.of(NEW_KEY_THREADS).contains(request.threads()))
 			.toList();
+		Map<JobSystem, FleetNode> nodes = new EnumMap<>(JobSystem.class);
+		for (JobSystem system : cases.of(SYSTEMS)) {
+			system.reset(database);
+			nodes.put(system, system.startWebNode(database, database.pool(THREADS)));
+		}
+		// autovacuum would otherwise clean up after one system while another is measured
+		Comparison comparison = new Comparison(database, arguments, () -> database.jdbc().execute("vacuum (analyze)"));
+		for (Request request : requests) {
+			nodes.forEach((system, node) -> comparison.add(request.name(system), request.threads(),
+					(request.kind().equals(REPEAT)) ? repeats(database, arguments, system, node) : newKeys(node)));
+		}
+		database.checkpoint();
+		comparison.run();
+		nodes.forEach((system, node) -> {
+			node.close();
+			system.reset(database);
+		});
+		StringBuilder table = new StringBuilder(HEADER);
+		requests.forEach((request) -> table.append(rows(comparison, request, cases.of(SYSTEMS))));
+		return new Section(table + comparison.warmUpNote(), null);
 	}
 
-	private record Order(String number, List<Line> lines) {
-
+	private IntSupplier newKeys(FleetNode node) {
+		return () -> enqueue(node, this.numbers.getAndIncrement());
 	}
 
-	private record Line(String article, int pieces, String price) {
+	private IntSupplier repeats(BenchmarkDatabase database, Arguments arguments, JobSystem system, FleetNode node) {
+		int keys = Math.min(REPEATED_KEYS,
+				arguments.jobs((system == JobSystem.WORKHORSE) ? REPEATED_KEYS : REPEATED_KEYS_OF_PEERS));
+		if (system == JobSystem.WORKHORSE) {
+			acceptOnAnotherNode(database, keys);
+		}
+		else {
+			LongStream.range(0, keys).forEach((number) -> enqueue(node, number));
+		}
+		return () -> enqueue(node, this.numbers.getAndIncrement() % keys);
+	}
+
+	private static void acceptOnAnotherNode(BenchmarkDatabase database, int keys) {
+		Queue queue = Workhorse.builder(database.dataSource()).build().queue();
+		for (int first = 0; first < keys; first += WorkhorseContender.BATCH) {
+			queue.enqueueAll(LongStream.range(first, Math.min(keys, first + WorkhorseContender.BATCH))
+				.mapToObj((number) -> new EnqueueRequest(WorkhorseContender.TYPE, Payload.small(number),
+						EnqueueOptions.idempotencyKey(key(number))))
+				.toList());
+		}
+	}
+
+	private static int enqueue(FleetNode node, long number) {
+		node.enqueue(key(number), Payload.small(number));
+		return 1;
+	}
+
+	private static String key(long number) {
+		return "job-" + number;
+	}
+
+	private static String rows(Comparison comparison, Request request, List<JobSystem> systems) {
+		Map<JobSystem, Costs> measured = new EnumMap<>(JobSystem.class);
+		systems.forEach((system) -> measured.put(system, comparison.costs(request.name(system), request.threads())));
+		StringBuilder rows = new StringBuilder();
+		measured.forEach((system,
+				costs) -> rows.append("| %s | %d | %s | %s | %s | %s | %s |%n".formatted(request.title(),
+						request.threads(), system.title(),
+						comparison.rates(request.name(system), request.threads()).spread(), costs.cpuCell(),
+						(system == JobSystem.WORKHORSE) ? costs.againstPeers(measured) : "", costs.trafficCells())));
+		return rows.toString();
+	}
+
+	private record Request(String kind, int threads) {
+
+		String title() {
+			return this.kind.replace('-', ' ');
+		}
+
+		String name(JobSystem system) {
+			return system.title() + "'s " + title();
+		}
 
 	}
 

@@ -50,10 +50,10 @@ final class SingleRequestWorkload implements Workload {
 					.enqueue(WorkhorseContender.TYPE, nextPayload(),
 							EnqueueOptions.debounce(Debounce.reset(waitingKey(), Duration.ofDays(1)))));
 		Map<String, Figures> times = new LinkedHashMap<>();
-		for (int round = -arguments.warmUp(); round < arguments.rounds(); round++) {
-			if (round == 0) {
-				times.clear();
-			}
+		WarmUp warmUp = new WarmUp(arguments);
+		requests.forEach(
+				(name, request) -> warmUp.run(name, () -> 1e6 / serverMicros(backend, request, arguments.jobs(2_000))));
+		for (int round = 0; round < arguments.rounds(); round++) {
 			requests.forEach((name, request) -> times.computeIfAbsent(name, (key) -> new Figures())
 				.add(serverMicros(backend, request, arguments.jobs(2_000))));
 		}
@@ -61,7 +61,7 @@ final class SingleRequestWorkload implements Workload {
 		StringBuilder table = new StringBuilder("| request | server CPU, µs | against a new key |\n|---|---|---|\n");
 		times.forEach((name, time) -> table
 			.append("| %s | %s | %s |%n".formatted(name, time.spread(), time.against(newKey).ratio())));
-		return table.toString();
+		return table + warmUp.note();
 	}
 
 	private static double serverMicros(ProcessHandle backend, Runnable request, int times) {

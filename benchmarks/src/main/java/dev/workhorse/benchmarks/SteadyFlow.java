@@ -23,7 +23,7 @@ final class SteadyFlow {
 	/**
 	 * How many times {@code --millis} a flow lasts, so that a slow one has enough jobs.
 	 */
-	static final int LENGTH = 4;
+	static final int LENGTH = 3;
 
 	private static final int WARM_UP_RATE = 1_000;
 

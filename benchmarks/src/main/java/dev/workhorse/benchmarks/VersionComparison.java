@@ -17,6 +17,9 @@ final class VersionComparison {
 
 	private static final int JOBS = 10_000;
 
+	/** Fixed, because {@link WarmUp} cannot see the JIT compiler of another JVM. */
+	private static final int WARM_UP_ROUNDS = 4;
+
 	private VersionComparison() {
 	}
 
@@ -44,7 +47,7 @@ final class VersionComparison {
 	private static String compare(String name, Version other, Version own, Arguments arguments) throws IOException {
 		Figures before = new Figures();
 		Figures after = new Figures();
-		for (int round = -arguments.warmUp(); round < arguments.rounds(); round++) {
+		for (int round = -Math.min(WARM_UP_ROUNDS, arguments.warmUp()); round < arguments.rounds(); round++) {
 			for (Version version : (round % 2 == 0) ? List.of(other, own) : List.of(own, other)) {
 				double rate = version.measure(name);
 				if (round >= 0) {

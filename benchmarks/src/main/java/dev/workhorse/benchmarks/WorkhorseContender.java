@@ -26,13 +26,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Workhorse as the starter sets it up.
  */
-final class WorkhorseContender implements SteadyContender {
+final class WorkhorseContender implements Contender {
 
 	static final String TYPE = "benchmark";
 
 	private static final String RECURRING = "recurring";
 
 	static final int BATCH = 1_000;
+
+	static final String SETTINGS = "the starter's defaults, " + WORKERS + " handlers, 5 worker connections";
 
 	private final BenchmarkDatabase database;
 
@@ -46,8 +48,6 @@ final class WorkhorseContender implements SteadyContender {
 	private final UnaryOperator<WorkhorseBuilder> settings;
 
 	private @Nullable Workhorse node;
-
-	private @Nullable Orders orders;
 
 	private Consumer<Duration> late = (lateness) -> {
 	};
@@ -104,23 +104,12 @@ final class WorkhorseContender implements SteadyContender {
 
 	@Override
 	public String settings() {
-		return "its defaults, " + WORKERS + " handlers, a worker pool of 5 connections with the planner settings of the"
-				+ " starter";
+		return SETTINGS;
 	}
 
 	@Override
 	public void enqueue(String key, Payload payload) {
 		queue().enqueue(TYPE, payload, EnqueueOptions.idempotencyKey(key));
-	}
-
-	@Override
-	public void enqueueInTransaction(String key, Payload payload) {
-		Objects.requireNonNull(this.orders).place(payload.number(), () -> enqueue(key, payload));
-	}
-
-	@Override
-	public void enqueueOnWebNode(String key, Payload payload) {
-		this.accepting.queue().enqueue(TYPE, payload, EnqueueOptions.idempotencyKey(key));
 	}
 
 	@Override
@@ -147,7 +136,6 @@ final class WorkhorseContender implements SteadyContender {
 		HikariDataSource pool = this.database.pool(WORKERS);
 		HikariDataSource workerPool = this.database.workerPool();
 		this.pools.addAll(List.of(pool, workerPool));
-		this.orders = new Orders(pool, Workhorse.transactionListener());
 		Workhorse started = this.settings
 			.apply(Workhorse.builder(pool).workerDataSource(workerPool).workOn(JobOptions.DEFAULT_QUEUE, WORKERS))
 			.maintenanceInterval(Duration.ofDays(1))
@@ -186,12 +174,6 @@ final class WorkhorseContender implements SteadyContender {
 		stop();
 		this.accepting.stop(Duration.ofSeconds(1));
 		this.acceptingPool.close();
-	}
-
-	@Override
-	public Duration cleanUp() {
-		return Retention.removeAll(this.database)
-			.plus(this.database.vacuum("workhorse.job, workhorse.job_run, workhorse.job_outcome"));
 	}
 
 	@Override

@@ -25,31 +25,29 @@ class BenchmarksIntegrationTests {
 	void writesItsReport(@TempDir Path directory) throws Exception {
 		Path report = directory.resolve("performance.md");
 		Benchmarks.run(Arguments.parse("--only", "requests,steady,enqueue,single,events,old-transaction,idle",
-				"--warm-up", "1", "--rounds", "1", "--millis", "30", "--scale", "0.01", "--report", report.toString()));
+				"--warm-up", "0", "--rounds", "1", "--millis", "30", "--scale", "0.01", "--report", report.toString()));
 		assertThat(report).content()
-			.contains("<!-- benchmark: enqueue -->", "| new key | 16 |", "of db-scheduler",
-					"| repeat of a key that another node accepted | 16 |", "| 200 | Workhorse |",
-					"| 200, in a transaction | Workhorse |", "| 200, from a web node | db-scheduler |",
-					"| new key | 16 | see [requests](#requests) |",
-					"| replay of one key | 16 | see [requests](#requests) |",
-					"| batches of 1,000 new keys | 1 | see [requests](#requests) |", "of JobRunr", ", JobRunr ",
-					"| replacement by debounce |", "<!-- benchmark: events -->",
-					"of a row and an event, Spring Modulith", "<!-- benchmark: old-transaction -->",
-					"1,000 jobs, all of them", "<!-- benchmark: idle -->", "| retries |");
+			.contains("<!-- benchmark: enqueue -->", "| new key | 16 | JobRunr |", "| repeat | 16 | DBOS |",
+					"of db-scheduler", "| in a transaction | Workhorse |", "| in a transaction | DBOS |",
+					"| after the commit | JobRunr |", "| alone | db-scheduler |", "without a warm-up",
+					"| new key | 16 | see [requests](#requests) |", ", JobRunr ", "| replacement by debounce |",
+					"<!-- benchmark: events -->", "of a row and an event, Spring Modulith",
+					"<!-- benchmark: old-transaction -->", "1,000 jobs, all of them", "<!-- benchmark: idle -->",
+					"| retries |");
 		assertThat(directory.resolve("images/performance-enqueue.svg")).exists();
 	}
 
 	@Test
 	void printsSingleCasesAndKeepsThemOutOfTheReport(@TempDir Path directory, CapturedOutput output) throws Exception {
 		Path report = directory.resolve("performance.md");
-		for (String[] run : new String[][] { { "fleet", "3,200" }, { "old-snapshot-limits", "ordered,rate-limit" } }) {
-			Benchmarks.run(Arguments.parse("--only", run[0], "--case", run[1], "--statements", "20", "--warm-up", "0",
-					"--millis", "30", "--scale", "0.01", "--report", report.toString()));
+		for (String[] run : new String[][] { { "fleet", "2,none,ordered" }, { "old-snapshot-limits", "rate-limit" } }) {
+			Benchmarks.run(Arguments.parse("--only", run[0], "--case", run[1], "--statements", "20", "--warm-up", "1",
+					"--rounds", "1", "--millis", "30", "--scale", "0.01", "--report", report.toString()));
 		}
 		assertThat(output)
-			.contains("| identical | 3 | 200 | db-scheduler |", "| workers | 3 | 200 | Workhorse |",
-					"| per-key | 3 | 200 | Workhorse |", "| `ordered` |", "| `rate-limit` |", ".sql")
-			.doesNotContain("| per-key | 3 | 200 | db-scheduler |", "| workers | 10 |", "| none |");
+			.contains("| 2 | db-scheduler |", "| 2 + 2 web | Workhorse |", "| 2 | Workhorse, `ordered` |",
+					"of no limit", "of db-scheduler", "Not steady after the warm-up", "| `rate-limit` |", ".sql")
+			.doesNotContain("| 1 | Workhorse", "Workhorse, `concurrency-per-key`", "| none |");
 		assertThat(report).doesNotExist();
 	}
 

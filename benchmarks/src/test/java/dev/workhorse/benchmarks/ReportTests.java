@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 import javax.xml.parsers.DocumentBuilderFactory;
 
@@ -115,6 +117,24 @@ class ReportTests {
 		assertThat(own.against(other).ratio()).isEqualTo("**0.50** (0.50–0.50)");
 		assertThat(own.spread()).isEqualTo("20 (10–30)");
 		assertThat(Figures.percentile(List.of(4.0, 1.0, 3.0, 2.0), 0.99)).isEqualTo(4);
+	}
+
+	@Test
+	void cpuIsComparedWithTheCheaperOfJobRunrAndDbos() {
+		Costs own = costs(100, 200, 300);
+		assertThat(own.againstPeers(Map.of(JobSystem.WORKHORSE, own, JobSystem.JOBRUNR, costs(100, 500, 500),
+				JobSystem.DBOS, costs(400, 400, 400), JobSystem.DB_SCHEDULER, costs(50, 100, 150))))
+			.isEqualTo("**0.50** (0.25–0.75) of DBOS<br>**2.00** (2.00–2.00) of db-scheduler");
+		assertThat(own.againstPeers(Map.of(JobSystem.JOBRUNR, own, JobSystem.DBOS, costs(400, 400, 400))))
+			.isEqualTo("**1.00** (1.00–1.00) of JobRunr");
+	}
+
+	private static Costs costs(int... microsOfRounds) {
+		Costs costs = new Costs();
+		for (int micros : microsOfRounds) {
+			costs.add(1_000, Duration.ofMillis(micros), Usage.NONE);
+		}
+		return costs;
 	}
 
 	@Test
