@@ -34,6 +34,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@link Traffic} has a class for each feature that is covered. Short by default;
  * {@code -Dworkhorse.chaos.duration=10m} makes it long, and {@link TestSeed} decides the
  * order of the faults.
+ * <p>
+ * It leaves out JPA, Spring Boot, several stores, pauses, purges, deadlines,
+ * {@code awaitEvent}, {@code followUp}, declared schedules and upgrades.
  */
 @Tag(Kind.PROCESS)
 class ChaosIntegrationTests {

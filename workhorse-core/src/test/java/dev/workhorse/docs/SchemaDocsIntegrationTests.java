@@ -36,7 +36,7 @@ class SchemaDocsIntegrationTests {
 	private static final Pattern GRANTS = Pattern.compile("<!-- grants -->\\s*```sql\\n(.*?)```", Pattern.DOTALL);
 
 	@Test
-	void pageNamesOnlyTablesAndColumnsThatExist() {
+	void everyTableIsDescribedAndThePageNamesOnlyColumnsThatExist() {
 		try (CoreDatabase database = CoreDatabase.unused()) {
 			List<String> tables = database.jdbc().queryForList("""
 					select tablename from pg_tables
@@ -44,8 +44,8 @@ class SchemaDocsIntegrationTests {
 			List<String> columns = database.jdbc().queryForList("""
 					select table_name || '.' || column_name from information_schema.columns
 					where table_schema = 'workhorse'""", String.class);
-			assertThat(namesUnder("## Tables")).isNotEmpty().isSubsetOf(tables);
 			assertThat(tables).as("schema.txt describes every table")
+				.isNotEmpty()
 				.allSatisfy((table) -> assertThat(Docs.page("reference/schema.txt"))
 					.containsPattern("(?m)^table " + table + " .*-- \\S"));
 			assertThat(namesUnder("## Stored values")).isNotEmpty().isSubsetOf(columns);

@@ -20,13 +20,11 @@ class PaymentBookings {
 		this.queue = queue;
 	}
 
-	// tag::transactional[]
 	@JobHandler(value = "payment.book", transactional = true)
 	void book(Payment payment) {
 		this.jdbc.update("update account set balance = balance + ? where id = ?", payment.amount(), payment.account());
 		this.queue.enqueue("invoice.mail", new InvoiceHandlers.Invoice(payment.account(), payment.amount()));
 	}
-	// end::transactional[]
 
 	record Payment(String account, BigDecimal amount) {
 	}
