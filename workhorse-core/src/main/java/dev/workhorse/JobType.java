@@ -32,6 +32,15 @@ public @interface JobType {
 	String ttl() default "";
 
 	/**
+	 * Whether the {@link JobKey} is held only while its job is unfinished, as with
+	 * {@link EnqueueOptions#whileUnfinished(Idempotency)}. The payload must have a
+	 * {@code JobKey}, and {@link #ttl()} must be empty. {@code Conductor} refuses to use
+	 * such a key.
+	 * @return whether the key is free as soon as its job has ended
+	 */
+	boolean keyWhileUnfinished() default false;
+
+	/**
 	 * The queue for jobs whose request does not name one: 1 to 256 UTF-8 bytes, or a
 	 * placeholder. A node that has the handler processes this queue, unless its
 	 * concurrency for the queue is 0. Repeats of earlier requests are still recognized

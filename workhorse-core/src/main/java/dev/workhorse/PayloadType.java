@@ -38,6 +38,8 @@ public final class PayloadType {
 	 */
 	private final @Nullable String ttlWithPlaceholder;
 
+	private final boolean keyWhileUnfinished;
+
 	/**
 	 * The unresolved text of the annotation's queue, which may contain a placeholder or
 	 * an expression.
@@ -78,6 +80,7 @@ public final class PayloadType {
 		String ttl = (declared != null && !declared.ttl().isEmpty()) ? declared.ttl() : null;
 		this.ttlWithPlaceholder = (ttl != null && hasPlaceholder(ttl)) ? ttl : null;
 		this.ttl = (ttl != null && this.ttlWithPlaceholder == null) ? parseTtl(ttl) : null;
+		this.keyWhileUnfinished = readKeyWhileUnfinished(type, candidates);
 		if (this.jobType != null && hasPlaceholder(this.jobType)) {
 			SetupWarnings.shared()
 				.report(SetupWarning.LITERAL_PLACEHOLDER,
@@ -88,6 +91,23 @@ public final class PayloadType {
 		boolean proxy = PayloadKey.isProxy(hierarchy);
 		this.key = new PayloadKey(type, hierarchy, proxy);
 		this.earlierReleaseProxyKey = (proxy) ? new PayloadKey(type, Set.of(), false) : null;
+	}
+
+	private static boolean readKeyWhileUnfinished(Class<?> type, List<JobType> annotations) {
+		if (annotations.stream().noneMatch(JobType::keyWhileUnfinished)) {
+			return false;
+		}
+		for (JobType annotation : annotations) {
+			if (!annotation.keyWhileUnfinished()) {
+				throw new InvalidRequestException("keyWhileUnfinished of @JobType on " + type.getName(),
+						"the same in all inherited annotations", "false for '" + annotation.value() + "'");
+			}
+			if (!annotation.ttl().isEmpty()) {
+				throw new InvalidRequestException("ttl of @JobType on " + type.getName(),
+						"left out with keyWhileUnfinished", annotation.ttl());
+			}
+		}
+		return true;
 	}
 
 	private static boolean hasPlaceholder(String text) {
@@ -129,6 +149,15 @@ public final class PayloadType {
 		}
 		String text = placeholders.apply(this.ttlWithPlaceholder);
 		return (!text.isEmpty()) ? parseTtl(text) : null;
+	}
+
+	/**
+	 * Whether the class's {@link JobType}, declared or inherited, holds the key only
+	 * while the job is unfinished.
+	 * @return the value of {@link JobType#keyWhileUnfinished()}
+	 */
+	public boolean isKeyWhileUnfinished() {
+		return this.keyWhileUnfinished;
 	}
 
 	/**
@@ -183,6 +212,12 @@ public final class PayloadType {
 	 */
 	@Nullable Idempotency idempotency(String type, Object payload) {
 		String key = key(payload);
+		// The constructor cannot check this, because an annotated supertype may leave the
+		// key to its subclasses.
+		if (key == null && this.keyWhileUnfinished) {
+			throw new InvalidRequestException("@JobKey of " + this.type.getName(), "declared for keyWhileUnfinished",
+					"missing");
+		}
 		if (key == null) {
 			return null;
 		}

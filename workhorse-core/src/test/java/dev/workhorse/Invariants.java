@@ -154,7 +154,7 @@ public final class Invariants {
 				from workhorse.job
 				cross join lateral (
 				  select
-				    key_mode in ('idempotency', 'debounce', 'throttle') as requested,
+				    key_mode in ('idempotency', 'while-unfinished', 'debounce', 'throttle') as requested,
 				    key_mode in ('debounce-slot', 'throttle-slot') as slot
 				) as mode
 				where key_hash is not null
@@ -162,7 +162,8 @@ public final class Invariants {
 				  and not coalesce(
 				    octet_length(key_hash) = 32
 				    and (mode.requested or mode.slot or key_mode = 'dedupe')
-				    and (key_mode = 'dedupe') = (key_window_ms is null)
+				    and (key_mode in ('dedupe', 'while-unfinished')) = (key_window_ms is null)
+				    and (key_mode <> 'while-unfinished' or (key_expires_at = 'epoch' and key_exclusive))
 				    and (key_mode = 'dedupe' or key_expires_at is not null)
 				    and mode.requested = (key_scope is not null)
 				    and (mode.requested and options -> 'erased' is null) = (key_fingerprint is not null)

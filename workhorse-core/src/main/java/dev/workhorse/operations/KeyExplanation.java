@@ -26,7 +26,9 @@ public record KeyExplanation(String scope, String preview, String digest, @Nulla
 	 * @param mode how the key is used, such as idempotency
 	 * @param state the state of the job
 	 * @param acceptedAt when it was accepted
-	 * @param expiresAt when its ttl or window is over
+	 * @param expiresAt when its ttl or window is over. In the mode
+	 * {@code while-unfinished}, this is when the job ended, or the end of the year 9999
+	 * while the job is unfinished.
 	 * @param live whether {@code expiresAt} is in the future
 	 */
 	public record Holder(UUID jobId, String mode, JobState state, Instant acceptedAt, Instant expiresAt, boolean live) {

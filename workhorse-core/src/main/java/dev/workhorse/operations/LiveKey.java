@@ -12,9 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param preview a shortened form of the key that is safe to display, {@code null} for a
  * time slot without a dedupe key
  * @param digest the first 12 hex characters of the stored hash
- * @param mode how the key is used, such as idempotency
+ * @param mode how the key is used, such as {@code idempotency} or
+ * {@code while-unfinished}
  * @param jobId the job that holds it
  * @param expiresAt when it is free again, {@code null} for as long as its job is stored
+ * or, in the mode {@code while-unfinished}, until the job ends
  */
 public record LiveKey(@Nullable String scope, @Nullable String preview, String digest, String mode, UUID jobId,
 		@Nullable Instant expiresAt) {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -121,12 +122,16 @@ final class GroupReader {
 	private boolean isDistinct(String name, JobRequest member) {
 		JobRequest earlier = (member.key() != null) ? this.membersByKey.putIfAbsent(member.key().digest(), member)
 				: null;
-		if (earlier != null && earlier.mode() != member.mode()) {
-			throw new InvalidRequestException(name + ".options",
-					"in the mode its key has earlier in the group (%s)".formatted(earlier.mode().label()),
-					member.mode().label());
+		if (earlier == null) {
+			return true;
 		}
-		return earlier == null || member.decideAsRepeatOf(earlier, earlier.id()).refusal() != null;
+		String earlierMode = Objects.requireNonNull(earlier.key()).storedMode();
+		String mode = Objects.requireNonNull(member.key()).storedMode();
+		if (!earlierMode.equals(mode)) {
+			throw new InvalidRequestException(name + ".options",
+					"in the mode its key has earlier in the group (%s)".formatted(earlierMode), mode);
+		}
+		return member.decideAsRepeatOf(earlier, earlier.id()).refusal() != null;
 	}
 
 	private String digestInputOf(EnqueueRequest member, JobRequest request) {

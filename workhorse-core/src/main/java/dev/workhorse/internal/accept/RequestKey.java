@@ -5,6 +5,7 @@ import java.util.UUID;
 
 import dev.workhorse.EnqueueKey;
 import dev.workhorse.internal.key.KeyDigest;
+import dev.workhorse.internal.key.StoredKeyModes;
 import dev.workhorse.observation.RequestMode;
 import dev.workhorse.observation.RequestOutcome;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The key of a request, with its mode and times.
  *
  * @param digest the hash that is stored
- * @param mode the key's mode, as it is stored
+ * @param mode the key's mode, as listeners and metrics report it
  * @param key the raw key, which is never stored; {@code null} for a time slot without a
  * key
  * @param timing how long the key stays reserved, and when a debounced job runs
@@ -21,6 +22,29 @@ import org.jspecify.annotations.Nullable;
  * already started
  */
 record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, Timing timing, boolean followUp) {
+
+	/**
+	 * Whether this is an idempotency key without a ttl, which is held as long as its job
+	 * is live.
+	 */
+	boolean isWhileUnfinished() {
+		return this.mode == RequestMode.IDEMPOTENCY && this.timing.windowMillis() == null;
+	}
+
+	/**
+	 * Return the value for {@code job.key_mode}.
+	 */
+	String storedMode() {
+		return (isWhileUnfinished()) ? StoredKeyModes.WHILE_UNFINISHED : this.mode.label();
+	}
+
+	/**
+	 * Whether the job must wait for any handler of an earlier job with this key that has
+	 * not returned.
+	 */
+	boolean isExclusive() {
+		return this.followUp || isWhileUnfinished();
+	}
 
 	/**
 	 * Whether a later request with this key is compared with the stored request, and
@@ -86,7 +110,8 @@ record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, 
 	 * The durations that apply to a key.
 	 *
 	 * @param windowMillis the ttl, the window or the length of a time slot; {@code null}
-	 * if the key stays reserved as long as its job is stored
+	 * if the key stays reserved as long as its job is stored or, for an idempotency key,
+	 * live
 	 * @param maxDelayMillis how long later requests may delay the job, {@code null} for
 	 * no bound
 	 * @param preserve whether later requests leave the job's due time unchanged

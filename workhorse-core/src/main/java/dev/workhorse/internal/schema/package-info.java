@@ -12,11 +12,13 @@
  * <li>{@code job.occurrence} has {@code name}, {@code planned}, {@code previous} and
  * {@code late}, and {@code by} and {@code reason} for a manual run.
  * <li>{@code job.key_mode} is {@code idempotency}, {@code debounce}, {@code throttle},
- * {@code dedupe}, {@code throttle-slot} or {@code debounce-slot}. It has the prefix
- * {@code released-} if the key was released, but is kept to recognize the next request.
+ * {@code while-unfinished}, {@code dedupe}, {@code throttle-slot} or
+ * {@code debounce-slot}. It has the prefix {@code released-} if the key was released, but
+ * is kept to recognize the next request.
  * <li>{@code job.key_scope} and {@code key_fingerprint} are null for {@code Conductor}.
  * {@code key_window_ms} and {@code key_expires_at} are null for {@code dedupe}, which
- * holds while the job is stored.
+ * holds while the job is stored. For {@code while-unfinished}, which holds while the job
+ * is live, {@code key_window_ms} is null and {@code key_expires_at} is the epoch.
  * <li>{@code job_outcome.error} can also have {@code cause}, {@code node} and {@code
  * log}.
  * <li>{@code job_event.kind} is {@code attempt-failed}, {@code lease-expired}, {@code

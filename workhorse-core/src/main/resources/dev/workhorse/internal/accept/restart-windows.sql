@@ -12,6 +12,7 @@ restarted as (
       due_at = case when key_mode not in ('debounce', 'debounce-slot') then workhorse.first_due_at(job) end,
       key_expires_at = case
         when key_mode in ('throttle-slot', 'debounce-slot') then workhorse.slot_end(moment.at, key_window_ms)
+        when key_mode = 'while-unfinished' then job.key_expires_at
         else job.key_expires_at + (moment.at - job.created_at)
       end
   from moment

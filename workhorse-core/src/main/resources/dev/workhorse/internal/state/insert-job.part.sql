@@ -1,7 +1,8 @@
 -- Inserts rows into job. Each new job also needs a row in job_run, from insert-run.part.sql.
 -- Expects new_job (id, queue, type, payload, priority, options, created_at), and optionally any column of the subquery
 -- "defaults" below. A job's key expires hold_ms milliseconds after created_at or, if slot_ms is set, at the end of the
--- fixed time slot of that length.
+-- fixed time slot of that length. A key of the mode while-unfinished has no expiry of its own, and gets the epoch (see
+-- held-while-unfinished.part.sql).
 -- The including statement adds the clauses "on conflict" and "returning".
 insert into workhorse.job (
   id, queue, type, payload, priority, concurrency_key, run_at, tags, options, trace_context, created_at, due_at,
@@ -26,7 +27,10 @@ cross join lateral (
     id, queue, type, cast(payload as jsonb), priority, concurrency_key, run_at, cast(tags as text[]),
     cast(options as jsonb), cast(trace_context as jsonb), created_at, due_at,
     key_hash, key_mode, key_scope, key_preview, key_length, key_fingerprint, key_window_ms, follow_up,
-    coalesce(workhorse.slot_end(created_at, slot_ms), created_at + hold_ms * interval '1 millisecond'), secret_tag,
-    parent_id, child_name, cancel_with_parent, depth, event, cast(occurrence as jsonb), redrive_of, redrive_request
+    coalesce(
+      workhorse.slot_end(created_at, slot_ms), created_at + hold_ms * interval '1 millisecond',
+      case when key_mode = 'while-unfinished' then timestamptz 'epoch' end
+    ),
+    secret_tag, parent_id, child_name, cancel_with_parent, depth, event, cast(occurrence as jsonb), redrive_of, redrive_request
   from new_job
 ) as given

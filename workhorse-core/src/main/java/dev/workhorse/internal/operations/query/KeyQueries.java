@@ -3,6 +3,7 @@ package dev.workhorse.internal.operations.query;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -19,6 +20,7 @@ import dev.workhorse.NonReplaceableReason;
 import dev.workhorse.internal.key.KeyDigest;
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.key.KeySpace;
+import dev.workhorse.internal.key.StoredKeyModes;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
@@ -86,7 +88,8 @@ public final class KeyQueries {
 	}
 
 	private static Forecast forecastEnqueueOutcome(KeyMode mode, KeyOwnerState owner) {
-		boolean sameMode = mode.label().equals(owner.holder().mode());
+		boolean sameMode = mode.label().equals(owner.holder().mode())
+				|| (mode == KeyMode.IDEMPOTENCY && StoredKeyModes.WHILE_UNFINISHED.equals(owner.holder().mode()));
 		boolean pending = sameMode && mode == KeyMode.DEBOUNCE && owner.unstarted();
 		if (!owner.holder().live() && !pending) {
 			return FREE_KEY_FORECAST;
@@ -122,21 +125,25 @@ public final class KeyQueries {
 	 * Find the jobs that own a key. The key is looked up in two ways: as an idempotency,
 	 * debounce or throttle key in the given scope, and as a dedupe key of the given job
 	 * type in each of the queues.
+	 * @param withFinished whether to include a job that has ended, if it held its key
+	 * only while it was unfinished
 	 */
-	public List<LiveKey> find(String scopeOrType, String key, Collection<String> queues) {
+	public List<LiveKey> find(String scopeOrType, String key, Collection<String> queues, boolean withFinished) {
 		EnqueueKey scoped = new EnqueueKey(scopeOrType, key);
 		List<byte[]> hashes = new ArrayList<>();
 		hashes.add(this.hasher.digest(KeySpace.ENQUEUE, scoped).bytes());
 		queues.forEach((queue) -> hashes.add(this.hasher.digestDedupeKey(scopeOrType, queue, scoped).bytes()));
-		return this.transaction.query(FIND_KEYS,
-				new MapSqlParameterSource("hashes", SqlArrays.of("bytea", hashes.toArray())), KeyQueries::liveKey);
+		return findByHashes(hashes, withFinished);
+	}
+
+	private List<LiveKey> findByHashes(List<byte[]> hashes, boolean withFinished) {
+		MapSqlParameterSource values = new MapSqlParameterSource("hashes", SqlArrays.of("bytea", hashes.toArray()))
+			.addValue("with_finished", withFinished, Types.BOOLEAN);
+		return this.transaction.query(FIND_KEYS, values, KeyQueries::liveKey);
 	}
 
 	public boolean isOwnedBy(UUID jobId, EnqueueKey key) {
-		Object[] hashes = { this.hasher.digest(KeySpace.ENQUEUE, key).bytes() };
-		return this.transaction
-			.query(FIND_KEYS, new MapSqlParameterSource("hashes", SqlArrays.of("bytea", hashes)), KeyQueries::liveKey)
-			.stream()
+		return findByHashes(List.of(this.hasher.digest(KeySpace.ENQUEUE, key).bytes()), true).stream()
 			.anyMatch((found) -> found.jobId().equals(jobId));
 	}
 
@@ -153,9 +160,11 @@ public final class KeyQueries {
 	}
 
 	static LiveKey liveKey(ResultSet row, int index) throws SQLException {
+		String mode = row.getString("key_mode");
+		Instant expiry = (!StoredKeyModes.WHILE_UNFINISHED.equals(mode))
+				? SqlValues.instantOrNull(row, "key_expires_at") : null;
 		return new LiveKey(row.getString("key_scope"), row.getString("key_preview"),
-				KeyDigest.text(row.getBytes("key_hash")), row.getString("key_mode"), row.getObject("id", UUID.class),
-				SqlValues.instantOrNull(row, "key_expires_at"));
+				KeyDigest.text(row.getBytes("key_hash")), mode, row.getObject("id", UUID.class), expiry);
 	}
 
 	private record KeyOwnerState(Holder holder, boolean unstarted, boolean erased, boolean followUp) {

@@ -1,11 +1,14 @@
 -- Returns the key_mode that a dead letter's key gets when the job is retried or redriven. If an operator had released
 -- the key for reuse by new requests, its mode has the prefix "released-". A dedupe or debounce key loses that prefix,
--- so that the next request with the key replaces the job. Any other key stays released, so that the next request is
--- accepted as a new job.
+-- so that the next request with the key replaces the job. So does a key of the mode while-unfinished, which the job
+-- then holds again. Any other key stays released, so that the next request is accepted as a new job.
 -- Locks nothing.
 -- This is a stored function because retries and redrives share this rule.
 create function workhorse.recovered_key_mode(key_mode text) returns text
 language sql immutable
 as $$
-  select case when key_mode like 'released-de%' then replace(key_mode, 'released-', '') else key_mode end
+  select case
+    when key_mode like 'released-de%' or key_mode = 'released-while-unfinished' then replace(key_mode, 'released-', '')
+    else key_mode
+  end
 $$;

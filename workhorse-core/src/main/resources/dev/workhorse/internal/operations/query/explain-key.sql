@@ -1,11 +1,12 @@
 -- Reads the job that owns a key, to explain what the next request with that key would do. live says whether the key has
 -- yet to expire. unstarted says whether a debounced request, with the same options as the last one, would treat the job
--- as not yet started. That includes a job that waits for an earlier job of its key to end.
+-- as not yet started. That includes a job that waits for an earlier job of its key to end. A key of the mode
+-- while-unfinished expires when its job ends, which counts as the end of the year 9999 while the job is live.
 -- Locks: none.
 -- Indexes: job_key_hash_uq, job_run_pk, job_outcome_pk, checkpoint_pk, job_event_pk.
 select
-  job.id, job.key_mode, job.created_at, job.key_expires_at,
-  job.key_expires_at > (select workhorse.clock()) as live, job.options -> 'erased' is not null as erased,
+  job.id, job.key_mode, job.created_at, expiry.at as key_expires_at,
+  expiry.at > (select workhorse.clock()) as live, job.options -> 'erased' is not null as erased,
   coalesce(job_run.state, job_outcome.state) as state, job.key_exclusive is true as follow_up,
   job_run.job_id is not null
     and (job.key_exclusive is true or job_run.fence = 0 or (job_run.ahead and job_run.attempt = 0))
@@ -16,5 +17,11 @@ from workhorse.job
 cross join lateral (select job.retry_fence, false as forced) as replaceable
 left join workhorse.job_run on job_run.job_id = job.id
 left join workhorse.job_outcome on job_outcome.job_id = job.id
+cross join lateral (
+  select case
+    when job.key_mode <> 'while-unfinished' then job.key_expires_at
+    else coalesce(job_outcome.finished_at, timestamptz '9999-12-31T23:59:59.999999Z')
+  end as at
+) as expiry
 where job.key_hash = :key_hash
   and job.key_mode not like 'released-%'

@@ -8,9 +8,11 @@ import java.util.concurrent.Semaphore;
 import java.util.function.UnaryOperator;
 
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.EnqueueOptions;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
@@ -33,6 +35,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class LingeringHandlersIntegrationTests {
 
 	private static final Duration TIMEOUT = Duration.ofHours(1);
+
+	private static final Audit AUDIT = new Audit("ada", "it hangs");
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.create();
@@ -85,10 +89,47 @@ class LingeringHandlersIntegrationTests {
 		UUID first = invoke(1, InvokeOptions.latest("thing").executionTimeout(TIMEOUT).maxAttempts(1));
 		timeOut();
 		this.nodes.await(first, JobState.FAILED);
-		database.jobs().redrive(first, this.name, new Audit("ada", "it hangs"));
+		database.jobs().redrive(first, this.name, AUDIT);
 		assertNothingElseStarts();
 		this.gate.release(2);
 		Polling.await().until(() -> this.begun.equals(List.of(1, 1)));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "fail", "cancel", "purge", "erase" })
+	void newJobOfAKeyThatIsHeldWhileUnfinishedWaitsForTheOldHandler(String end) {
+		Workhorse node = start((builder) -> builder);
+		EnqueueOptions.Schedulable options = EnqueueOptions.whileUnfinished(this.name).queue(this.name);
+		UUID first = node.queue()
+			.enqueue(this.name, 1, options.executionTimeout(TIMEOUT).maxAttempts((end.equals("fail")) ? 1 : 2));
+		Polling.await().until(() -> this.begun.contains(1));
+		if (!end.equals("erase")) {
+			timeOut();
+			this.nodes.await(first, (end.equals("fail")) ? JobState.FAILED : JobState.SCHEDULED);
+		}
+		switch (end) {
+			case "cancel" -> node.jobs().cancel(first, AUDIT);
+			case "purge" -> node.jobs().purge(this.name, AUDIT);
+			case "erase" -> node.jobs().erase(JobSearch.all().among(List.of(first)), AUDIT);
+			default -> assertThat(lingering()).isOne();
+		}
+		// The idle worker of this node would claim another job as it is inserted.
+		this.nodes.pollAndClaim();
+		assertWaitsForTheFirstHandler(node.queue().enqueue(this.name, 2, options));
+	}
+
+	@Test
+	void runningJobThatIsToBeCancelledHoldsItsKeyUntilItsHandlerReturns() {
+		Workhorse node = start((builder) -> builder);
+		EnqueueOptions options = EnqueueOptions.whileUnfinished(this.name).queue(this.name);
+		UUID first = node.queue().enqueue(this.name, 1, options);
+		Polling.await().until(() -> this.begun.contains(1));
+		node.jobs().cancelAndInterrupt(first, AUDIT);
+		this.nodes.pass(Nodes.LONG_LEASE);
+		assertThat(node.queue().enqueue(this.name, 1, options)).isEqualTo(first);
+		this.gate.release();
+		Polling.await().until(() -> this.nodes.job(first).finishedAt() != null);
+		this.nodes.await(node.queue().enqueue(this.name, 2, options), JobState.SUCCEEDED);
 	}
 
 	@Test

@@ -102,10 +102,10 @@ final class EventIdempotencyKeys {
 	private EnqueueRequest requestInClassScope(DurableListener listener, Object event) {
 		PayloadType type = PayloadType.of(event.getClass());
 		EnqueueKey key = new EnqueueKey(keyScopeForClass(listener, event), Objects.requireNonNull(type.key(event)));
-		return new EnqueueRequest(listener.jobType(), event,
-				EnqueueOptions
-					.idempotency(new Idempotency(key, type.keyTtl(this.annotationValues::resolveJobTypeAttribute)))
-					.queue(listener.queue()));
+		Idempotency idempotency = new Idempotency(key, type.keyTtl(this.annotationValues::resolveJobTypeAttribute));
+		EnqueueOptions.Schedulable options = (type.isKeyWhileUnfinished()) ? EnqueueOptions.whileUnfinished(idempotency)
+				: EnqueueOptions.idempotency(idempotency);
+		return new EnqueueRequest(listener.jobType(), event, options.queue(listener.queue()));
 	}
 
 	private static String keyScopeForClass(DurableListener listener, Object event) {

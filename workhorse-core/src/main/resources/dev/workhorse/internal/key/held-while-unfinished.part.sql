@@ -1,0 +1,5 @@
+-- A condition on a row of job: the job's key has the mode while-unfinished, and the job is live, so it holds the key.
+-- The end of the job frees such a key without any write. Its key_expires_at is always the epoch, so a statement without
+-- this condition, as on a node of an older release, treats the key as expired instead of keeping it forever.
+-- Index: job_run_pk.
+(job.key_mode = 'while-unfinished' and (select true from workhorse.job_run where job_id = job.id limit 1) is not null)
