@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.AfterEach;
@@ -114,6 +115,50 @@ class PublishScriptTests {
 			this.checkout.succeed("gpg", "--homedir", keyring.toString(), "--no-autostart", "--verify", "signature.asc",
 					"target/repository/" + file);
 		}
+	}
+
+	@Test
+	void firstStepOfTheChecklistUploadsForValidationOnlyAndNeedsNoTag() throws Exception {
+		commitAndTag("1.2.0-SNAPSHOT", "https://acme.invalid");
+		this.checkout.succeed("git", "tag", "--delete", "v1.2.0");
+		this.portal.states.addAll(List.of("PENDING", "VALIDATING", MockPortal.OUTAGE, "VALIDATED"));
+		String page = Files.readString(Checkout.ROOT.resolve("docs/contributing/releases.md"));
+		String commands = page.split("## Release a version", 2)[1].split("```(bash)?", 3)[1];
+		assertThat(this.checkout.succeed("bash", "-ec", commands.replaceAll("\\d+\\.\\d+\\.\\d+", "1.2.0")))
+			.contains("has passed validation, and is not published", "Drop deployment " + this.portal.deployment);
+		assertThat(this.portal.requests).hasSize(5)
+			.startsWith("POST /api/v1/publisher/upload?name=workhorse-1.2.0&publishingType=USER_MANAGED")
+			.containsOnly(this.portal.requests.get(0), "POST /api/v1/publisher/status?id=" + this.portal.deployment);
+		assertThat(this.portal.bundle).containsAllEntriesOf(this.checkout.read("target/repository"))
+			.containsKeys(ARTIFACT + ".jar.asc", ARTIFACT + ".pom.asc");
+	}
+
+	@Test
+	void validationShowsWhyThePortalHasRefusedTheRelease() throws Exception {
+		this.portal.states.add("FAILED");
+		this.checkout.succeed(".ci/release");
+		assertThat(this.checkout.fail(".ci/publish", "--validate-only")).contains("Namespace is not allowed");
+	}
+
+	@Test
+	void validationWithoutAResultDoesNotWarnOfAPublication() throws Exception {
+		this.checkout.succeed(".ci/release");
+		assertThat(this.checkout.fail(".ci/publish", "--validate-only")).contains("has no result")
+			.doesNotContain("may still be published");
+	}
+
+	@Test
+	void validationRefusesTheBuildOfAnEarlierCommit() throws Exception {
+		this.checkout.succeed(".ci/release");
+		this.checkout.succeed("git", "commit", "--allow-empty", "--message", "Later");
+		assertRefused("The current commit has not been checked", "--validate-only");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "--validate", "--validate-only 1.2.0" })
+	void mistypedOptionUploadsNothing(String arguments) throws Exception {
+		this.checkout.succeed(".ci/release");
+		assertRefused("Usage: .ci/publish [--validate-only]", arguments.split(" ", -1));
 	}
 
 	@Test
@@ -241,8 +286,9 @@ class PublishScriptTests {
 		this.checkout.succeed("git", "tag", "--force", "--message", "Release", "v1.2.0");
 	}
 
-	private void assertRefused(String reason) throws IOException, InterruptedException {
-		assertThat(this.checkout.fail(".ci/publish")).contains(reason);
+	private void assertRefused(String reason, String... arguments) throws IOException, InterruptedException {
+		String[] command = Stream.concat(Stream.of(".ci/publish"), Stream.of(arguments)).toArray(String[]::new);
+		assertThat(this.checkout.fail(command)).contains(reason);
 		assertThat(this.portal.requests).isEmpty();
 	}
 
