@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 
 import javax.sql.DataSource;
@@ -84,10 +85,16 @@ final class FleetLauncher {
 			}
 		}
 
+		/**
+		 * The workers stop at the same time, because each can take a second.
+		 */
 		@Override
 		public void close() {
 			this.webNodes.forEach(FleetNode::close);
-			this.workers.forEach(FleetNode::close);
+			this.workers.stream()
+				.map((node) -> CompletableFuture.runAsync(node::close, (stop) -> new Thread(stop).start()))
+				.toList()
+				.forEach(CompletableFuture::join);
 		}
 
 	}

@@ -96,7 +96,10 @@ final class OldSnapshotLimitsWorkload implements Workload {
 		Workhorse node = start(database, limit, ended);
 		try {
 			String name = limit.cell() + ((underSnapshot) ? " under a snapshot" : "");
-			warmUp.run(name, () -> send(node, queue(limit), ended, arguments.each()));
+			warmUp.run(name, () -> {
+				Supplier<Duration> time = database.serverTimeFromNow();
+				return send(node, queue(limit), ended, arguments.each()) * 1e9 / time.get().toNanos();
+			});
 			Duration length = arguments.each().multipliedBy((underSnapshot) ? LENGTH_UNDER_SNAPSHOT : LENGTH);
 			Rounds rounds = new Rounds(new Figures(), new Figures());
 			for (int round = 0; round < arguments.rounds(); round++) {
