@@ -11,14 +11,15 @@ import java.util.function.LongSupplier;
  * Repeats each case of a table in passes that do not count, until the case is steady.
  * <p>
  * A case is steady when its rate is within a tenth of the previous pass, and the JIT
- * compiler was busy for at most a tenth of the pass. The rate alone is not enough,
+ * compiler was busy for at most a quarter of the pass. The rate alone is not enough,
  * because it can stay level for seconds while the compiler competes for a core.
  */
 final class WarmUp {
 
 	private static final double MAX_CHANGE = 0.1;
 
-	private static final double MAX_COMPILER_SHARE = 0.1;
+	/** A compiler with a backlog is busy all the time, and a warm one now and then. */
+	private static final double MAX_COMPILER_SHARE = 0.25;
 
 	private final int maxPasses;
 

@@ -36,7 +36,7 @@ class WarmUpTests {
 
 	@Test
 	void continuesAtALevelRateWhileTheCompilerIsBusy() {
-		assertThat(runsUsed(warmUp(10), "case", compiling(900), compiling(110), compiling(90), compiling(0)))
+		assertThat(runsUsed(warmUp(10), "case", compiling(900), compiling(260), compiling(240), compiling(0)))
 			.isEqualTo(3);
 	}
 
