@@ -181,6 +181,19 @@ class WhileUnfinishedIntegrationTests {
 	}
 
 	@Test
+	void jobCannotWaitForTheDeadLetterThatItWouldReplace() {
+		UUID dead = request("a").jobId();
+		StoredState.FAILED.bringAbout(database.jdbc(), dead);
+		List<EnqueueRequest> batch = List.of(new EnqueueRequest("other", 1), export("b", this.options.after(dead)));
+		assertRefused("afterEnd", () -> this.queue.enqueue("export", "b", this.options.afterEnd(dead)));
+		assertRefused("after", () -> this.queue.enqueueAll(batch));
+		assertRefused("after", () -> workflows().enqueueGroup(new EnqueueRequest("zip", null), batch));
+		database.jobs().retry(dead, this.key, new Audit("ada", "the key is still its own"));
+		StoredState.SUCCEEDED.bringAbout(database.jdbc(), dead);
+		assertThat(this.queue.enqueueWithResult("export", "b", this.options.after(dead)).isAccepted()).isTrue();
+	}
+
+	@Test
 	void scopesAndOwnersKeepKeysApart() {
 		Idempotency plain = Idempotency.key(this.key);
 		assertThat(List.of(plain, plain.scope("exports"), plain.owner("ada"), plain))
