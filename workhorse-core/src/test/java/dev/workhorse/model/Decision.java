@@ -15,13 +15,13 @@ enum Decision {
 		if (holder == null) {
 			return CREATE;
 		}
-		boolean open = now < holder.keyExpiresAt;
+		boolean open = (holder.request.mode() == Mode.WHILE_UNFINISHED) ? holder.isLive() : now < holder.keyExpiresAt;
 		if (holder.erased) {
 			return afterErasure(request, holder, now);
 		}
 		return switch (request.mode()) {
 			case ENQUEUE, INVOKE -> CREATE;
-			case IDEMPOTENT, THROTTLE -> (open) ? repeat(request, holder.request) : CREATE;
+			case IDEMPOTENT, WHILE_UNFINISHED, THROTTLE -> (open) ? repeat(request, holder.request) : CREATE;
 			case DEBOUNCE, FOLLOW_UP -> debounce(request, holder, open);
 			case DEDUPE -> dedupe(holder, now);
 			case LATEST -> latest(holder);
@@ -35,7 +35,7 @@ enum Decision {
 			return CREATE;
 		}
 		return switch (request.mode()) {
-			case IDEMPOTENT -> REPLAY;
+			case IDEMPOTENT, WHILE_UNFINISHED -> REPLAY;
 			case THROTTLE -> COALESCE;
 			case DEBOUNCE, FOLLOW_UP -> (holder.request.mode().debounces()) ? NOT_PENDING : INCOMPATIBLE;
 			case THROTTLE_SLOT -> DROP;
@@ -47,7 +47,7 @@ enum Decision {
 		if (request.mode() != first.mode() || request.content() != first.content()) {
 			return CONFLICT;
 		}
-		return (request.mode() == Mode.IDEMPOTENT) ? REPLAY : COALESCE;
+		return (request.mode() == Mode.THROTTLE) ? COALESCE : REPLAY;
 	}
 
 	private static Decision debounce(Request request, Job holder, boolean open) {

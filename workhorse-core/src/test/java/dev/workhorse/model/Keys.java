@@ -22,6 +22,9 @@ final class Keys {
 	/** Keys that were released, or used in a mode that lets their jobs overlap. */
 	private final Set<List<Object>> overlapping = new HashSet<>();
 
+	/** Whether the last request of each key was held while its job is unfinished. */
+	private final Map<List<Object>, Boolean> lastWasWhileUnfinished = new HashMap<>();
+
 	Keys(World world) {
 		this.world = world;
 	}
@@ -41,7 +44,7 @@ final class Keys {
 
 	void apply(Request request, Decision decision, @Nullable UUID id) {
 		Job holder = holder(request);
-		if (request.mode().hasKey() && !request.mode().follows() && !request.mode().dedupes()) {
+		if (request.mode().hasKey() && mayOverlap(request)) {
 			this.overlapping.add(request.identity());
 		}
 		if (!decision.createsJob()) {
@@ -62,6 +65,13 @@ final class Keys {
 		}
 	}
 
+	private boolean mayOverlap(Request request) {
+		Mode mode = request.mode();
+		boolean whileUnfinished = mode == Mode.WHILE_UNFINISHED;
+		Boolean before = this.lastWasWhileUnfinished.put(request.identity(), whileUnfinished);
+		return (!mode.isExclusive() && !mode.dedupes()) || (before != null && before != whileUnfinished);
+	}
+
 	private Job create(Request request, UUID id, @Nullable Job after) {
 		long now = this.world.now;
 		Mode mode = request.mode();
@@ -69,7 +79,7 @@ final class Keys {
 			.define(request.program(), request.options(), request.content());
 		job.after = after;
 		job.keyExpiresAt = switch (mode) {
-			case ENQUEUE, INVOKE, DEDUPE, LATEST -> 0;
+			case ENQUEUE, INVOKE, WHILE_UNFINISHED, DEDUPE, LATEST -> 0;
 			case THROTTLE_SLOT, DEBOUNCE_SLOT -> Time.slotEnd(now, Request.WINDOW_MINUTES);
 			default -> now + Time.minutes(Request.WINDOW_MINUTES);
 		};
@@ -77,7 +87,7 @@ final class Keys {
 		makeDue(job, mode, (debounced) ? job.keyExpiresAt : now + Time.minutes(request.options().delay()));
 		if (mode.hasKey()) {
 			Optional.ofNullable(holder(request))
-				.filter((earlier) -> earlier.request.mode().replaces())
+				.filter((earlier) -> earlier.request.mode().passesKeyOn())
 				.or(() -> Optional.ofNullable(this.released.get(request.identity()))
 					.filter((earlier) -> earlier.isLive() || Recovery.isDead(earlier)))
 				.ifPresent((earlier) -> earlier.newer = job);
@@ -143,7 +153,7 @@ final class Keys {
 
 	/** Whether no other handler of the job's key may run concurrently with it. */
 	boolean isExclusive(Job job) {
-		return job.request != null && job.request.mode().follows()
+		return job.request != null && job.request.mode().isExclusive()
 				&& !this.overlapping.contains(job.request.identity());
 	}
 
@@ -169,7 +179,7 @@ final class Keys {
 
 	/** Recovery passes a key on, even a released one, unless another job has taken it. */
 	void restore(Job dead, Job recovered) {
-		if (dead.request != null && dead.request.mode().replaces()
+		if (dead.request != null && dead.request.mode().passesKeyOn()
 				&& (isHeldBy(dead) || this.released.get(dead.request.identity()) == dead)) {
 			bind(recovered);
 		}

@@ -3,11 +3,12 @@ package dev.workhorse.model;
 /** The ways in which a request can use a key. */
 enum Mode {
 
-	ENQUEUE, IDEMPOTENT, THROTTLE, DEBOUNCE, FOLLOW_UP, INVOKE, DEDUPE, LATEST, THROTTLE_SLOT, DEBOUNCE_SLOT;
+	ENQUEUE, IDEMPOTENT, WHILE_UNFINISHED, THROTTLE, DEBOUNCE, FOLLOW_UP, INVOKE, DEDUPE, LATEST, THROTTLE_SLOT,
+	DEBOUNCE_SLOT;
 
 	boolean usesConductor() {
 		return switch (this) {
-			case ENQUEUE, IDEMPOTENT, THROTTLE, DEBOUNCE, FOLLOW_UP -> false;
+			case ENQUEUE, IDEMPOTENT, WHILE_UNFINISHED, THROTTLE, DEBOUNCE, FOLLOW_UP -> false;
 			case INVOKE, DEDUPE, LATEST, THROTTLE_SLOT, DEBOUNCE_SLOT -> true;
 		};
 	}
@@ -27,6 +28,18 @@ enum Mode {
 	/** Whether newer content replaces older content. */
 	boolean replaces() {
 		return debounces() || dedupes() || this == DEBOUNCE_SLOT;
+	}
+
+	/**
+	 * Whether recovery holds the key again, and is refused once a newer job has taken it.
+	 */
+	boolean passesKeyOn() {
+		return replaces() || this == WHILE_UNFINISHED;
+	}
+
+	/** Whether a job waits for every handler of the key's earlier jobs. */
+	boolean isExclusive() {
+		return follows() || this == WHILE_UNFINISHED;
 	}
 
 	/** Whether the last request always runs, and only after the one before it. */

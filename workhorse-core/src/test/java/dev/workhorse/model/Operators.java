@@ -99,6 +99,10 @@ final class Operators {
 			boolean released = world.api().jobs().releaseKeyOf(job.id, World.AUDIT);
 			return () -> {
 				boolean held = world.keys.isHeldBy(job);
+				if (held && job.request.mode() == Mode.WHILE_UNFINISHED) {
+					held = job.isLive();
+					Violation.expect(held, released, "release of a key that is held while unfinished", job);
+				}
 				Violation.require(released || !held || job.keyExpiresAt < world.now, "A live key can be released", job);
 				if (held) {
 					world.keys.release(job);

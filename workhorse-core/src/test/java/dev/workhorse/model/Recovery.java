@@ -23,6 +23,8 @@ final class Recovery {
 		Violation.require(isDead(dead), "Only dead letters are recovered", dead);
 		Violation.require(!Failures.preventsRecovery(dead), "A job and its failure job never both run again", dead);
 		Violation.require(!isUnwanted(world, dead), "Cancelled or redefined work is not recovered", dead);
+		Violation.require(dead.newer == null || dead.request == null || dead.request.mode() != Mode.WHILE_UNFINISHED,
+				"A dead letter is not recovered once a newer job has taken its key", dead);
 		for (Job newer : newer(world, dead)) {
 			Violation.require(!newer.isLive() && newer.firstPlace == null, "Old content never runs after newer content",
 					dead, newer);
@@ -54,8 +56,9 @@ final class Recovery {
 	}
 
 	private static boolean isKeyTaken(World world, Job dead) {
-		return !world.jobs(
-				(job) -> job.sharesKeyWith(dead) && dead.request.mode().replaces() && job.acceptedAt > dead.acceptedAt)
+		return !world
+			.jobs((job) -> job.sharesKeyWith(dead) && dead.request.mode().passesKeyOn()
+					&& job.acceptedAt > dead.acceptedAt)
 			.isEmpty();
 	}
 

@@ -30,7 +30,7 @@ final class Redrives {
 		Links.onRedrive(dead, job);
 		Failures.onRedrive(dead, job);
 		Links.holdAgain(world, List.of(job));
-		if (dead.request != null && (dead.request.mode().replaces() || world.keys.wasReleasedFrom(dead))) {
+		if (dead.request != null && (dead.request.mode().passesKeyOn() || world.keys.wasReleasedFrom(dead))) {
 			job.request = dead.request;
 			world.keys.restore(dead, job);
 		}

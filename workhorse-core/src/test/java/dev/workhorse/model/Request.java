@@ -45,6 +45,7 @@ record Request(int number, Mode mode, Key key, Program program, Options options,
 		return new EnqueueRequest(this.program.type, this.content, switch (this.mode) {
 			case IDEMPOTENT ->
 				this.options.applyWithDelayTo(EnqueueOptions.idempotency(Idempotency.key(key).ttl(WINDOW)));
+			case WHILE_UNFINISHED -> this.options.applyWithDelayTo(EnqueueOptions.whileUnfinished(key));
 			case THROTTLE -> this.options.applyWithDelayTo(EnqueueOptions.throttle(Throttle.key(key, WINDOW)));
 			case DEBOUNCE -> this.options.applyTo(EnqueueOptions.debounce(debounce(key)));
 			case FOLLOW_UP -> this.options.applyTo(EnqueueOptions.debounce(debounce(key).followUp()));

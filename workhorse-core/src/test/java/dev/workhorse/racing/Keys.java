@@ -21,7 +21,8 @@ import dev.workhorse.racing.Request.UsedKey;
 
 /**
  * Requests in every key mode, alone and in batches. Old content never runs after newer
- * content (R5), and the jobs of a latest or follow-up key never overlap (R4).
+ * content (R5), and the jobs of a latest, follow-up or while-unfinished key never overlap
+ * (R4).
  */
 final class Keys implements Feature {
 
@@ -37,6 +38,8 @@ final class Keys implements Feature {
 
 	private static final String ALONE = "Jobs of a latest or follow-up key never overlap";
 
+	private static final String SHARED = "Handlers of a while-unfinished key never overlap";
+
 	private static final String LAST_RUNS = "The last request runs";
 
 	private static final String RESENT = "Bulk recovery skips work that was sent again";
@@ -48,7 +51,8 @@ final class Keys implements Feature {
 	public List<Move> moves() {
 		List<Move> moves = new ArrayList<>();
 		for (Mode mode : Mode.values()) {
-			moves.add(new Move(mode.name(), (mode == Mode.LATEST) ? 4 : 1, (caller) -> send(caller, mode)));
+			moves.add(new Move(mode.name(), (mode == Mode.LATEST || mode == Mode.WHILE_UNFINISHED) ? 4 : 1,
+					(caller) -> send(caller, mode)));
 		}
 		moves.add(new Move("release", 1, this::release));
 		return moves;
@@ -69,7 +73,8 @@ final class Keys implements Feature {
 
 	private static void send(Caller caller, Mode mode, List<Request> requests) {
 		switch (mode) {
-			case IDEMPOTENCY, THROTTLE, DEBOUNCE, FOLLOW_UP -> caller.enqueue(mode.name(), requests, Keys::toEnqueue);
+			case IDEMPOTENCY, WHILE_UNFINISHED, THROTTLE, DEBOUNCE, FOLLOW_UP ->
+				caller.enqueue(mode.name(), requests, Keys::toEnqueue);
 			default -> caller.invoke(mode.name(), requests, Keys::toInvoke);
 		}
 	}
@@ -85,7 +90,8 @@ final class Keys implements Feature {
 	}
 
 	private static Request keyed(Request drawn, UsedKey key, Request first) {
-		boolean repeat = key.mode() == Mode.IDEMPOTENCY || key.mode() == Mode.THROTTLE;
+		boolean repeat = key.mode() == Mode.IDEMPOTENCY || key.mode() == Mode.WHILE_UNFINISHED
+				|| key.mode() == Mode.THROTTLE;
 		Request request = new Request((repeat) ? first.work : drawn.work, first.type, first.queue, first.tag);
 		request.concurrencyKey = first.concurrencyKey;
 		request.key = key;
@@ -98,6 +104,7 @@ final class Keys implements Feature {
 		Debounce debounce = Debounce.reset(key, WINDOW);
 		return switch (request.key.mode()) {
 			case IDEMPOTENCY -> request.toEnqueue(EnqueueOptions.idempotencyKey(key));
+			case WHILE_UNFINISHED -> request.toEnqueue(EnqueueOptions.whileUnfinished(key));
 			case THROTTLE -> request.toEnqueue(EnqueueOptions.throttle(Throttle.key(key, WINDOW)));
 			case DEBOUNCE ->
 				new EnqueueRequest(request.type, request.work, request.placed(EnqueueOptions.debounce(debounce)));
@@ -126,6 +133,9 @@ final class Keys implements Feature {
 			if (key.mode() == Mode.IDEMPOTENCY) {
 				checkRepeats(history, verdict, key, requests);
 			}
+			else if (key.mode() == Mode.WHILE_UNFINISHED) {
+				checkOneAtATime(history, verdict, requests.get(0).work);
+			}
 			else if (key.mode() != Mode.THROTTLE && key.mode() != Mode.SLOT_THROTTLE) {
 				checkRuns(history, verdict, key, requests);
 			}
@@ -151,6 +161,16 @@ final class Keys implements Feature {
 					verdict.require(!recovered, RESENT, "", old.job, again.job);
 				}
 			}
+		}
+	}
+
+	/** All jobs of the key, and their redrives, have the work of its first request. */
+	private static void checkOneAtATime(History history, Verdict verdict, Work work) {
+		List<Run> runs = history.runs().stream().filter((run) -> run.work.equals(work)).toList();
+		for (int i = 1; i < runs.size(); i++) {
+			Run earlier = runs.get(i - 1);
+			Run later = runs.get(i);
+			verdict.require(earlier.end <= later.start, SHARED, "", earlier.job, later.job);
 		}
 	}
 
@@ -187,7 +207,7 @@ final class Keys implements Feature {
 
 	@Override
 	public List<String> expected() {
-		return List.of(ONE_JOB, NEWEST, ALONE, LAST_RUNS);
+		return List.of(ONE_JOB, NEWEST, ALONE, SHARED, LAST_RUNS);
 	}
 
 }

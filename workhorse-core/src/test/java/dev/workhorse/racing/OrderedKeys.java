@@ -38,9 +38,8 @@ final class OrderedKeys implements Feature {
 
 	// These modes may wait for another job of their key, or for a slot.
 	private static boolean isDueAsAsked(History history, Request request) {
-		return (request.key == null
-				|| !Set.of(Mode.LATEST, Mode.FOLLOW_UP, Mode.SLOT_DEBOUNCE).contains(request.key.mode()))
-				&& !DueTimes.wasMoved(history, request.job);
+		return (request.key == null || !Set.of(Mode.WHILE_UNFINISHED, Mode.LATEST, Mode.FOLLOW_UP, Mode.SLOT_DEBOUNCE)
+			.contains(request.key.mode())) && !DueTimes.wasMoved(history, request.job);
 	}
 
 	@Override
