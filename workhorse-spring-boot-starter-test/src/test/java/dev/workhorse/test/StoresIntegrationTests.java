@@ -68,6 +68,24 @@ class StoresIntegrationTests {
 	}
 
 	@Test
+	void eachStoreHoldsAKeyWhileItsOwnJobIsUnfinished() {
+		tenant.set("acme");
+		UUID acme = greetWhileUnfinished();
+		tenant.set("globex");
+		UUID globex = greetWhileUnfinished();
+		assertThat(greetWhileUnfinished()).isEqualTo(globex).isNotEqualTo(acme);
+		assertThat(this.jobs.runDue()).isOne();
+		assertThat(greetWhileUnfinished()).isNotEqualTo(globex);
+		assertThat(this.jobs.runDue()).isOne();
+		tenant.set("acme");
+		assertThat(greetWhileUnfinished()).isEqualTo(acme);
+	}
+
+	private UUID greetWhileUnfinished() {
+		return this.workhorse.queue().enqueue("greet", tenant.get(), EnqueueOptions.whileUnfinished("greeting"));
+	}
+
+	@Test
 	void jobsRunInTheTransactionOfTheTenant(@Autowired PlatformTransactionManager manager) {
 		tenant.set("globex");
 		Instant start = this.jobs.now();

@@ -142,6 +142,30 @@ class WorkhorsePageIntegrationTests {
 	}
 
 	@Test
+	void keyThatIsHeldWhileUnfinishedIsShownUntilItIsReleasedOrItsJobEnds() throws Exception {
+		EnqueueOptions options = EnqueueOptions.whileUnfinished(Idempotency.key("customer-7").scope("exports"))
+			.delay(Duration.ofDays(1));
+		UUID first = this.queue.enqueue("later", 1, options);
+		browser.open(address(shop, "keys?scope=exports"));
+		assertThat(browser.awaitText("its job has ended")).contains(first.toString().substring(24));
+		browser.click("Release…");
+		browser.awaitText("Release the key?");
+		browser.type("by", "ada");
+		browser.type("reason", "it is stuck");
+		browser.click("Release");
+		browser.awaitText("The key is free.");
+		UUID second = this.queue.enqueue("later", 1, options);
+		assertThat(second).isNotEqualTo(first);
+		browser.open(address(shop, "job/" + second));
+		browser.awaitText("held as long as the job is unfinished");
+		UUID started = this.queue.enqueue("durable", EnqueueOptions.whileUnfinished("nap"));
+		Polling.await().until(() -> this.jobs.find(started).orElseThrow().state() == JobState.WAITING);
+		this.jobs.cancel(started, new Audit("ada", "not needed"));
+		browser.open(address(shop, "job/" + started));
+		assertThat(browser.awaitText("Cancelled at")).doesNotContain("Release…");
+	}
+
+	@Test
 	void textOfApplicationsIsTextWhateverItSays() throws Exception {
 		UUID failed = this.queue.enqueue(HOSTILE, Map.of(HOSTILE, HOSTILE),
 				EnqueueOptions.idempotency(Idempotency.key(HOSTILE).scope(HOSTILE)).tags(HOSTILE));

@@ -94,6 +94,18 @@ class IdempotencyIntegrationTests {
 	}
 
 	@Test
+	void keyOfTheHeaderCanBeHeldWhileItsJobIsUnfinished() {
+		application().run((context) -> {
+			String job = job(post(context, "/shops/1/exports", this.key, "tea", null));
+			assertThat(job(post(context, "/shops/1/exports", this.key, "tea", null))).isEqualTo(job);
+			assertThat(post(context, "/shops/2/exports", this.key, "tea", null)).hasStatus(422);
+			assertThat(context.getBean(JdbcTemplate.class)
+				.queryForList("select key_mode from workhorse.job where id = ?::uuid", String.class, job))
+				.containsExactly("while-unfinished");
+		});
+	}
+
+	@Test
 	void keysOfAnotherUserAndOfAnotherRouteAreOtherKeys() {
 		application().run((context) -> {
 			String job = job(post(context, "/orders", this.key, "tea", "ada@example.com"));
@@ -299,6 +311,11 @@ class IdempotencyIntegrationTests {
 		@PostMapping({ "/orders", "/shops/{shop}/orders", "/stalls/**" })
 		EnqueueResult place(Idempotency key, @RequestBody String article) {
 			return this.queue.enqueueWithResult("order.place", article, EnqueueOptions.idempotency(key));
+		}
+
+		@PostMapping("/shops/{shop}/exports")
+		EnqueueResult export(Idempotency key, @RequestBody String article) {
+			return this.queue.enqueueWithResult("export", article, EnqueueOptions.whileUnfinished(key));
 		}
 
 		@PostMapping("/wishes")

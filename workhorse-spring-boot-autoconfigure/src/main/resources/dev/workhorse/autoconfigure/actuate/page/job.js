@@ -151,7 +151,7 @@ function Facts({ job }) {
     id: html`<code>${job.id}</code>`,
     queue: html`<a href=${link('queue', job.queue)}>${job.queue}</a>`,
     tags: job.tags.length > 0 && html`<${Tags} tags=${job.tags} />`,
-    key: job.key && html`<${Key} ...${job.key} />`,
+    key: job.key && !isFreedByItsEnd(job) && html`<${Key} ...${job.key} />`,
     attempts: `${job.attempt} of ${job.maxAttempts}`,
     postponed: job.postponements > 0 && many(job.postponements, 'time'),
     node: job.node,
@@ -168,9 +168,11 @@ function Facts({ job }) {
     </section>`;
 }
 
+const isFreedByItsEnd = ({ key, finishedAt }) => key.mode === 'while-unfinished' && Boolean(finishedAt);
+
 const Key = ({ jobId, scope, preview, mode, expiresAt }) => html`
   ${preview} <span class="details">${scope && `in scope ${scope}, `}${mode}, held ${expiresAt
-    ? html`until <${Time} at=${expiresAt} />` : 'as long as the job is stored'}</span>${' '}
+    ? html`until <${Time} at=${expiresAt} />` : `as long as the job is ${mode === 'while-unfinished' ? 'unfinished' : 'stored'}`}</span>${' '}
   <${Release} path=${`jobs/${jobId}`} />`;
 
 function Steps({ steps, spawned, capped }) {

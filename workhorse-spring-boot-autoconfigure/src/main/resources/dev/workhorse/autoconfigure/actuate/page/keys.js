@@ -18,12 +18,19 @@ export const Release = ({ path, digest, label = 'Release…' }) => html`
       return outcome === 'released' ? 'The key is free.' : 'The key was already free.';
     }} />`;
 
+function Until({ mode, expiresAt }) {
+  if (expiresAt) {
+    return html`<${Time} at=${expiresAt} />`;
+  }
+  return mode === 'while-unfinished' ? 'its job has ended' : 'its job is removed';
+}
+
 const columns = [
   { name: 'key', cell: ({ preview, digest }) => html`${preview} <code>${digest}</code>` },
   { name: 'scope', kind: 'main', cell: ({ scope }) => scope ?? '–' },
   { name: 'mode', kind: 'wide', cell: ({ mode }) => mode },
   { name: 'held by', cell: ({ jobId }) => html`<${JobLink} id=${jobId} />` },
-  { name: 'until', kind: 'number', cell: ({ expiresAt }) => (expiresAt ? html`<${Time} at=${expiresAt} />` : 'its job is removed') },
+  { name: 'until', kind: 'number', cell: ({ mode, expiresAt }) => html`<${Until} mode=${mode} expiresAt=${expiresAt} />` },
   { name: '', kind: 'buttons', cell: ({ jobId }) => html`<${Release} path=${`jobs/${jobId}`} />` },
 ];
 

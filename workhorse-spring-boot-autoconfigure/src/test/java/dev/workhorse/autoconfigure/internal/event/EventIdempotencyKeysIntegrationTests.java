@@ -5,6 +5,7 @@ import java.util.List;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.workhorse.JobKey;
+import dev.workhorse.JobType;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.event.DurableEventListener;
@@ -67,6 +68,17 @@ class EventIdempotencyKeysIntegrationTests {
 		});
 	}
 
+	@Test
+	void secondClassCanHoldItsKeyWhileItsJobIsUnfinished() {
+		this.publisher.run((context) -> {
+			List.of(new Placed(4, "a"), new Viewed(4), new Viewed(4)).forEach(context::publishEvent);
+			assertThat(jobs(4)).containsExactly("history placed", "history viewed", "mail placed", "mail viewed");
+			assertThat(new JdbcTemplate(database.dataSource())
+				.queryForList("select key_mode from workhorse.job where payload ->> 'kind' = 'viewed'", String.class))
+				.containsOnly("while-unfinished");
+		});
+	}
+
 	private static List<String> jobs(int order) {
 		return new JdbcTemplate(database.dataSource()).queryForList(
 				"select type || ' ' || (payload ->> 'kind') from workhorse.job where payload -> 'order' = to_jsonb(?) order by 1",
@@ -75,7 +87,8 @@ class EventIdempotencyKeysIntegrationTests {
 
 	@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
 	@JsonSubTypes({ @JsonSubTypes.Type(value = Placed.class, name = "placed"),
-			@JsonSubTypes.Type(value = Shipped.class, name = "shipped") })
+			@JsonSubTypes.Type(value = Shipped.class, name = "shipped"),
+			@JsonSubTypes.Type(value = Viewed.class, name = "viewed") })
 	sealed interface OrderEvent {
 
 	}
@@ -84,6 +97,10 @@ class EventIdempotencyKeysIntegrationTests {
 	}
 
 	record Shipped(@JobKey int order, String note) implements OrderEvent {
+	}
+
+	@JobType(value = "order.viewed", keyWhileUnfinished = true)
+	record Viewed(@JobKey int order) implements OrderEvent {
 	}
 
 	static class Listeners {
