@@ -25,7 +25,7 @@ class ArchitectureTests {
 		.dependOnClassesThat(Predicates.resideInAPackage("dev.workhorse.internal..")
 			.and(Predicates.resideOutsideOfPackages("dev.workhorse.internal.handler",
 					"dev.workhorse.internal.validation", "dev.workhorse.internal.legacy",
-					"dev.workhorse.internal.setup"))
+					"dev.workhorse.internal.setup", "dev.workhorse.internal.operations.start"))
 			.and(DescribedPredicate.not(Predicates.belongToAnyOf(SharedThreads.class, HandlerInterrupts.class,
 					OperatorCalls.class, ConnectionReserve.class))))
 		.because(

@@ -112,6 +112,22 @@ class OnCallIntegrationTests {
 	}
 
 	@Test
+	void operatorSendsANewsletterByHandAndAgain() {
+		startNewsletter("{\"action\": \"start\", \"requestId\": \"1\", \"payload\": {\"to\": \"ada@example.com\"}}");
+		startNewsletter("{\"action\": \"start\", \"requestId\": \"2\", \"copyOf\": \"%s\"}"
+			.formatted(find(JobFilter.all().ofType("newsletter.send")).get(0).id()));
+		this.tester.runDue();
+		assertThat(states("newsletter.send")).containsExactly(JobState.SUCCEEDED, JobState.SUCCEEDED);
+	}
+
+	private void startNewsletter(String request) {
+		assertThat(this.shop.post()
+			.uri("/actuator/workhorse/new-jobs/newsletter.send")
+			.contentType(MediaType.APPLICATION_JSON)
+			.content(request)).bodyText().contains("created");
+	}
+
+	@Test
 	void tagFindsAllJobsOfACustomer() {
 		Stream.of("outage", "approval", "workflow").forEach(this::stage);
 		assertThat(find(JobFilter.all().tagged("customer:grace"))).extracting(JobSummary::type)

@@ -1,5 +1,6 @@
 package dev.workhorse.internal.answer;
 
+import java.lang.reflect.Type;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -31,7 +32,7 @@ final class AnswerConstraints {
 		this.paths = paths;
 	}
 
-	@Nullable DiscardReason findProblem(Object answer, Class<?> type) {
+	@Nullable DiscardReason findProblem(Object answer, Type type) {
 		Violations violations = new Violations(answer, this.validator::supports, this.validator::validate);
 		if (violations.count() == 0) {
 			return null;

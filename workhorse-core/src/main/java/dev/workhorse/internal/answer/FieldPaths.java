@@ -1,5 +1,6 @@
 package dev.workhorse.internal.answer;
 
+import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +35,7 @@ final class FieldPaths {
 	 * Convert a path of JSON member names into the path of a form field. The result ends
 	 * before the first name that the class does not declare.
 	 */
-	String fromJsonPath(Class<?> type, String path) {
+	String fromJsonPath(Type type, String path) {
 		return toFieldPath(type, path, PayloadMember::name, false);
 	}
 
@@ -43,14 +44,13 @@ final class FieldPaths {
 	 * Names that the class does not declare are kept: in such a path only map keys can be
 	 * user input, and those are left out.
 	 */
-	String fromPropertyPath(Class<?> type, String path) {
+	String fromPropertyPath(Type type, String path) {
 		return toFieldPath(type, path, PayloadMember::fieldName, true);
 	}
 
-	private String toFieldPath(Class<?> root, String path, Function<PayloadMember, String> naming,
-			boolean keepsUnknown) {
+	private String toFieldPath(Type root, String path, Function<PayloadMember, String> naming, boolean keepsUnknown) {
 		StringBuilder field = new StringBuilder("payload");
-		ResolvableType type = ResolvableType.forClass(root);
+		ResolvableType type = ResolvableType.forType(root);
 		Matcher segments = SEGMENT.matcher(path);
 		while (segments.find()) {
 			String segment = segments.group();

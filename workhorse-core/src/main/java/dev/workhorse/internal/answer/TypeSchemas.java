@@ -1,5 +1,6 @@
 package dev.workhorse.internal.answer;
 
+import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -55,13 +56,13 @@ final class TypeSchemas {
 	 * Build the JSON Schema of a class, with as many levels of nested members as fit into
 	 * the limit on the schema's size.
 	 */
-	AnswerSchema schemaOf(Class<?> type) {
+	AnswerSchema schemaOf(Type type) {
 		ObjectNode fitting = schemaAllowingAnything();
-		if (ClassUtils.isVoidType(type)) {
+		if (ClassUtils.isVoidType(ResolvableType.forType(type).toClass())) {
 			return new AnswerSchema(fitting.putNull("default"));
 		}
 		for (int depth = 1; depth <= MAX_NESTING_DEPTH; depth++) {
-			ObjectNode schema = schemaOf(ResolvableType.forClass(type), depth);
+			ObjectNode schema = schemaOf(ResolvableType.forType(type), depth);
 			if (!requiresPayload(type)) {
 				allowNull(schema);
 			}
@@ -77,7 +78,8 @@ final class TypeSchemas {
 	 * Whether a signal of this type must have a payload. Enums, booleans and the
 	 * application's own classes need one. Text, lists and other JDK types may be absent.
 	 */
-	static boolean requiresPayload(Class<?> type) {
+	static boolean requiresPayload(Type declared) {
+		Class<?> type = ResolvableType.forType(declared).toClass();
 		return !ClassUtils.isVoidType(type) && !type.isArray()
 				&& (type.isEnum() || type == Boolean.class || !type.getName().startsWith("java."));
 	}

@@ -38,6 +38,9 @@ public enum KeySpace implements Labeled {
 	REDRIVE,
 
 	/** The keys of signals. */
-	SIGNAL
+	SIGNAL,
+
+	/** The id and the content of an operator's request to start a job. */
+	START
 
 }

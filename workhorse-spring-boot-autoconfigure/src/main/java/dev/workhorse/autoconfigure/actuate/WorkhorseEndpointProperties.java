@@ -17,9 +17,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * authenticated user may
  * @param anonymousAccess Whether to accept or refuse HTTP requests without a principal.
  * If not set, they are served with a warning
+ * @param startableTypes Job types that operators may start or copy
  */
 @ConfigurationProperties("management.endpoint.workhorse")
 record WorkhorseEndpointProperties(@DefaultValue("never") Show showValues, @DefaultValue Set<String> roles,
-		AnonymousAccess.@Nullable Policy anonymousAccess) {
+		AnonymousAccess.@Nullable Policy anonymousAccess, @DefaultValue Set<String> startableTypes) {
 
 }

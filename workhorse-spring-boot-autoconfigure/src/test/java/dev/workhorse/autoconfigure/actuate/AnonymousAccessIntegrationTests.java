@@ -102,6 +102,9 @@ class AnonymousAccessIntegrationTests {
 		for (HttpRequest.Builder request : List.of(page(), request(""), request("/jobs"), digest(), pause())) {
 			assertThat(send(request)).startsWith("403").contains("require a login", PROPERTY + "=accept");
 		}
+		assertThat(send(request("/new-jobs/mail").header("Content-Type", "application/json")
+			.POST(HttpRequest.BodyPublishers.ofString("{\"action\": \"start\", \"requestId\": \"1\"}"))))
+			.startsWith("403");
 		assertThat(pausedQueues()).doesNotContain(this.queue);
 		assertThat(send(request("/page/app.js"))).startsWith("200");
 		if (application == Permitting.class || application == AnonymousToken.class) {

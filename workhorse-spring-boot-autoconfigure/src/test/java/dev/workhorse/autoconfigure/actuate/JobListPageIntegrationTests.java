@@ -60,6 +60,15 @@ class JobListPageIntegrationTests {
 	private final Jobs jobs = page.bean(Jobs.class);
 
 	@Test
+	void newJobSaysHowToSwitchItOn() throws Exception {
+		Browser tab = page.open("jobs");
+		tab.click("New job…");
+		assertThat(tab.awaitText("list their types in management.endpoint.workhorse.startable-types"))
+			.doesNotContain("Start the job");
+		tab.click("Go back");
+	}
+
+	@Test
 	void removesOnlyTheJobsThatTheFilterShowsAndTheDialogCounted() throws Exception {
 		enqueue("newsletter", "mail", 450);
 		enqueue("receipt", "mail", 3);

@@ -8,6 +8,8 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Idempotency;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.autoconfigure.WorkhorseCustomizer;
+import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.TimelineEntry;
 import dev.workhorse.testsupport.Kind;
@@ -80,7 +82,7 @@ class SecuredPageIntegrationTests {
 			assertThat(browser.awaitText("All keys")).doesNotContain("Release…");
 			browser.click(job.toString().substring(24));
 			assertThat(browser.awaitText("What happened")).contains("You have read-only access")
-				.doesNotContain("Cancel…");
+				.doesNotContain("Cancel…", "Copy…");
 
 			signIn(browser, browser.run("location.href").asText().replace("127.0.0.1", "localhost"), "grace");
 			browser.click("Cancel…");
@@ -91,12 +93,27 @@ class SecuredPageIntegrationTests {
 			assertThat(shop.getBean(Jobs.class).timeline(job)).last()
 				.extracting(TimelineEntry::by, TimelineEntry::reason)
 				.containsExactly("grace", "ordered twice");
-			browser.open(readersPage + "#/keys");
-			browser.awaitText("You have read-only access");
+			startNewJobSinceMaskedOneCannotBeCopied(browser, shop.getBean(Jobs.class));
+			browser.open(readersPage + "#/jobs");
+			assertThat(browser.awaitText("You have read-only access")).doesNotContain("New job…");
 			assertThat(browser.takeComplaints())
 				.filteredOn((complaint) -> complaint.contains("Content Security Policy"))
 				.isEmpty();
 		}
+	}
+
+	private static void startNewJobSinceMaskedOneCannotBeCopied(Browser browser, Jobs jobs) throws Exception {
+		browser.click("Copy…");
+		browser.awaitText("its payload is masked for you");
+		browser.click("Go back");
+		browser.click("Jobs");
+		browser.click("New job…");
+		browser.fill("Payload", "2");
+		browser.fill("Reason", "backfill");
+		browser.click("Start the job");
+		browser.awaitText("The job was started.");
+		assertThat(jobs.timeline(StartableShop.ids(jobs).get(0))).extracting(TimelineEntry::by)
+			.containsExactly("grace");
 	}
 
 	private static void signIn(Browser browser, String address, String user) throws Exception {
@@ -121,7 +138,12 @@ class SecuredPageIntegrationTests {
 					"spring.liquibase.enabled=false", "workhorse.worker.enabled=false",
 					"management.endpoints.web.exposure.include=workhorse", "management.endpoints.web.base-path=/manage",
 					"management.endpoints.web.path-mapping.workhorse=ops/jobs",
-					"management.endpoint.workhorse.access=unrestricted", place)
+					"management.endpoint.workhorse.access=unrestricted",
+					"management.endpoint.workhorse.startable-types=later", place)
+			.initializers((context) -> context.getBeanFactory()
+				.registerSingleton("handler",
+						(WorkhorseCustomizer) (builder) -> builder
+							.handler(HandlerDefinition.of("later", Integer.class, (number, job) -> null))))
 			.run();
 	}
 

@@ -85,7 +85,7 @@ class StoresIntegrationTests {
 					"management.endpoints.web.exposure.include=workhorse,health",
 					"management.endpoint.health.show-details=always",
 					"management.endpoint.workhorse.access=unrestricted", "workhorse.metrics.interval=1s",
-					"workhorse.metrics.per-store=true")
+					"workhorse.metrics.per-store=true", "management.endpoint.workhorse.startable-types=report")
 			.run();
 		workhorse = context.getBean(Workhorse.class);
 		for (String store : List.of("acme", "globex", "globex")) {
@@ -109,6 +109,18 @@ class StoresIntegrationTests {
 			assertThat(memos(globex)).containsExactly("copy of g in globex", "g");
 		});
 		assertThat(workhorse.inStore("globex", () -> workhorse.jobs().find(dropped))).isEmpty();
+	}
+
+	@Test
+	void operatorStartsAJobInTheNamedStoreOnly() throws Exception {
+		HttpRequest.BodyPublisher start = HttpRequest.BodyPublishers
+			.ofString("{\"action\":\"start\",\"requestId\":\"1\"}");
+		assertThat(send(request("workhorse/new-jobs/report").header("Content-Type", "application/json").POST(start)))
+			.contains("must name one of the job stores");
+		assertThat(send(request("workhorse/new-jobs/report?store=globex").header("Content-Type", "application/json")
+			.POST(start))).contains("created");
+		assertThat(get("workhorse/keys/workhorse.start?store=globex")).contains("jobId");
+		assertThat(get("workhorse/keys/workhorse.start?store=acme")).contains("items").doesNotContain("jobId");
 	}
 
 	@Test

@@ -63,6 +63,15 @@ class ApplicationIntegrationTests {
 	}
 
 	@Test
+	void operatorStartsAJobOnce() {
+		assertThat(node.actuator("workhorse/new-jobs/ship").at("/schema/properties").has("number")).isTrue();
+		String start = "{\"action\": \"start\", \"requestId\": \"1\", \"payload\": {\"number\": \"by-hand\"}}";
+		assertThat(node.post("/actuator/workhorse/new-jobs/ship", start)).contains("created");
+		assertThat(node.post("/actuator/workhorse/new-jobs/ship", start)).contains("repeated");
+		Polling.await("the shipment").untilAsserted(() -> assertThat(shipped()).containsOnlyOnce("by-hand"));
+	}
+
+	@Test
 	void requestWithAKeyRunsOnce() {
 		String job = ship("once", "A-1");
 		assertThat(ship("once", "A-1")).isEqualTo(job);

@@ -38,6 +38,14 @@ public final class Dismissals {
 		return RecoveryLock.runWithJobsLocked(session, jobIds, (lock) -> dismissLocked(session.jdbc(), jobIds, audit));
 	}
 
+	/**
+	 * Lock a job against retries, redrives, dismissals and erasures until the session's
+	 * transaction ends.
+	 */
+	public void lock(Session session, UUID jobId) {
+		RecoveryLock.runWithJobsLocked(session, List.of(jobId), (lock) -> jobId);
+	}
+
 	private static int dismissLocked(SchemaJdbc jdbc, List<UUID> jobIds, Audit audit) {
 		return jdbc.update(DISMISS_JOBS, AuditValues.of(audit).addValue("ids", SqlArrays.uuid(jobIds)));
 	}

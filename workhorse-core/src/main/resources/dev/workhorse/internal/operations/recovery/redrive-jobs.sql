@@ -35,7 +35,8 @@ letter as materialized (
 new_job as (
   select
     letter.new_id as id, dead.queue, dead.type, dead.payload, dead.priority, dead.concurrency_key, dead.tags,
-    dead.options - array['deadline', 'passedDeadline', 'delay', 'minAttempts'] as options, moment.at as created_at,
+    dead.options - array['deadline', 'passedDeadline', 'delay', 'minAttempts', 'started'] as options,
+    moment.at as created_at,
     case when dead.first_due_at > moment.at then dead.first_due_at end as run_at, dead.id as redrive_of,
     letter.request as redrive_request, dead.trace_context, dead.event, dead.occurrence
   from letter

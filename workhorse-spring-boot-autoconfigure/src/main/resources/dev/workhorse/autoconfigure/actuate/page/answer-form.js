@@ -7,7 +7,8 @@ import { problemOf, typedJson, typedText } from './answer-text.js';
 /**
  * @typedef {{ type?: string | string[], format?: string, enum?: unknown[], properties?: Record<string, Schema>, required?: string[],
  *   items?: Schema, description?: string, examples?: string[], default?: unknown }} Schema
- * @typedef {any} Draft What was entered: text for one control, an array for a list, and a Map for an object.
+ * @typedef {any} Draft What was entered: text for one control, an array for a list, a Map for an object, or an
+ *   {@link Unchanged} value.
  * @typedef {{ schema: Schema, label: string, path: string, required: boolean, draft: Draft, refused?: Error,
  *   onChange: (draft: Draft) => void }} Props `refused` lists the server's complaints, each after the path of its field.
  * @typedef {{ target: HTMLInputElement }} Input
@@ -17,6 +18,21 @@ const JSON_NUMBER = /^-?(0|[1-9]\d*)(\.\d+)?([eE][+-]?\d+)?$/;
 
 /** @type {Record<string, string>} */
 const INPUT_TYPES = { date: 'date', 'time-local': 'time', 'date-time-local': 'datetime-local', 'date-time': 'datetime-local' };
+
+/** A part of a stored payload that nobody has edited. It is sent exactly as it was stored, whatever its control can show. */
+export class Unchanged {
+  /**
+   * @param {string} json
+   * @param {Draft} shown
+   */
+  constructor(json, shown) {
+    this.json = json;
+    this.shown = shown;
+  }
+}
+
+/** @type {(draft: Draft) => Draft} */
+export const shownDraft = (draft) => (draft instanceof Unchanged ? draft.shown : draft);
 
 /** @param {Schema} schema */
 export function kindOf(schema) {
@@ -42,6 +58,9 @@ export function kindOf(schema) {
  */
 export function toJson(schema, draft, required) {
   const kind = kindOf(schema);
+  if (draft instanceof Unchanged) {
+    return draft.json;
+  }
   if (!required && isEmpty(draft)) {
     return undefined;
   }
@@ -60,7 +79,7 @@ export function toJson(schema, draft, required) {
 }
 
 /** @type {(draft: Draft) => boolean} */
-const isEmpty = (draft) => (draft instanceof Map ? [...draft.values()].every(isEmpty) : !draft?.length);
+const isEmpty = (draft) => (draft instanceof Map ? [...draft.values()].map(shownDraft).every(isEmpty) : !draft?.length);
 
 /** @type {(schema: Schema, name: string) => boolean} */
 const isRequired = (schema, name) => Boolean(schema.required?.includes(name));
@@ -68,24 +87,32 @@ const isRequired = (schema, name) => Boolean(schema.required?.includes(name));
 /** @param {Props} props */
 export function Field(props) {
   const { schema, label, path, required, refused } = props;
+  const draft = shownDraft(props.draft);
+  // An input would drop the line breaks of a stored text.
+  const [hasLines] = useState(typeof draft === 'string' && draft.includes('\n'));
   const kind = kindOf(schema);
   const notes = [kind === 'json' && 'JSON', schema.format === 'date-time' && 'your time zone', !required && 'optional', schema.description];
   const note = notes.filter(Boolean).join(', ');
   const caption = html`${label}${note && html` <span class="note">(${note})</span>`}`;
   const [corrected, setCorrected] = useState();
-  const onChange = (/** @type {Draft} */ draft) => {
+  const onChange = (/** @type {Draft} */ changed) => {
     setCorrected(refused);
-    props.onChange(draft);
+    props.onChange(changed);
   };
   const complaint = complaintAbout(props);
   const invalid = Boolean(complaint) && corrected !== refused;
   const id = `refusal-${encodeURIComponent(path)}`;
   const warning = complaint && html`<p id=${id} class="refusal warning" role="alert" hidden=${!invalid}>${complaint}</p>`;
   if (kind === 'object' || kind === 'list') {
-    return html`<fieldset><legend>${caption}</legend><${kind === 'object' ? Members : Items} ...${props} onChange=${onChange} />${warning}</fieldset>`;
+    return html`
+      <fieldset>
+        <legend>${caption}</legend><${kind === 'object' ? Members : Items} ...${props} draft=${draft} onChange=${onChange} />${warning}
+      </fieldset>`;
   }
-  const shared = { required, value: props.draft ?? '', 'aria-invalid': invalid, 'aria-describedby': invalid ? id : null };
-  return html`<label>${caption}${control(kind, { ...props, onChange }, shared)}</label>${warning}`;
+  const shared = {
+    required: required && !(props.draft instanceof Unchanged), value: draft ?? '', 'aria-invalid': invalid, 'aria-describedby': invalid ? id : null,
+  };
+  return html`<label>${caption}${control(hasLines && kind === 'text' ? 'lines' : kind, { ...props, onChange }, shared)}</label>${warning}`;
 }
 
 /**
@@ -103,7 +130,7 @@ function complaintAbout({ schema, label, path, refused }) {
 /**
  * @param {string} kind
  * @param {Props} props
- * @param {object} shared
+ * @param {{ value: string }} shared
  */
 function control(kind, { schema, onChange }, shared) {
   const change = (/** @type {Input} */ { target }) => {
@@ -119,12 +146,12 @@ function control(kind, { schema, onChange }, shared) {
         <option value="">Choose…</option>${choices.map(({ json, text }) => html`<option value=${json}>${text}</option>`)}
       </select>`;
   }
-  if (kind === 'json') {
-    return html`<textarea ...${shared} rows="3" spellcheck=${false} onInput=${change} />`;
+  if (kind === 'json' || kind === 'lines') {
+    return html`<textarea ...${shared} rows=${Math.min(Math.max(shared.value.split('\n').length, 3), 14)} spellcheck=${false} onInput=${change} />`;
   }
-  // Not type="number", which silently drops a decimal comma in some languages.
+  // Not type="number", which silently drops a decimal comma in some languages. A time control refuses seconds unless its step allows them.
   return html`<input ...${shared} type=${INPUT_TYPES[schema.format ?? ''] ?? 'text'} placeholder=${schema.examples?.[0]}
-    autocomplete="off" onInput=${change} />`;
+    step=${/:\d\d:/.test(shared.value) ? 1 : null} autocomplete="off" onInput=${change} />`;
 }
 
 /**

@@ -1,16 +1,13 @@
 // The dialog that answers a job's wait for a signal. It stays open until the answer is accepted.
 
-import { html, useEffect, useLayoutEffect, useRef, useState } from './preact.js';
+import { html, useEffect, useState } from './preact.js';
 import { mayAct } from './access.js';
-import { Field, Members, kindOf, toJson } from './answer-form.js';
-import { typedJson } from './answer-text.js';
 import { get, post } from './api.js';
-import { AuditFields, Failure, openDialog, submitted } from './dialog.js';
-import { announce } from './question.js';
+import { Failure, openDialog } from './dialog.js';
+import { PayloadForm, refusal } from './payload-form.js';
 import { MaskedHint, ValueList, isMasked } from './value-list.js';
 
 /** @typedef {import('./signals.js').Wait} Wait */
-/** @typedef {import('./answer-form.js').Schema} Schema */
 /** @typedef {{ signal: string, by?: string, step?: string, discarded: boolean, discardMessage?: string }} Sent */
 
 const LOOK_EVERY_MS = 250;
@@ -24,9 +21,6 @@ const REFUSALS = {
   'already-finished': 'the job has ended',
   'too-many-signals': 'the job has reached its limit of 1,000 signals',
 };
-
-/** @param {string} message */
-const refusal = (message) => Object.assign(new Error(message), { status: 400 });
 
 /**
  * Lists the latest answers, newest first. A failure to load them must not hide whether an answer was stored.
@@ -121,51 +115,11 @@ function AnswerDialog({ wait, close }) {
       ${request ? html`
         ${isMasked(request.payload) ? html`<${MaskedHint} />` : html`
           <h3>Payload of the job</h3><${ValueList} label="Payload of the job" value=${request.payload ?? null} />`}
-        <${AnswerForm} wait=${wait} schema=${request.schema} close=${close} />` : html`
+        <${PayloadForm} schema=${request.schema} label="Answer" send=${(/** @type {Record<string, string>} */ fields) => send(wait, fields)} close=${close}
+          hint="The first accepted answer is final. It is recorded in the job’s timeline." confirm="Send the answer" working="Sending…" />` : html`
         ${error ? html`<${Failure} error=${error} />` : html`<p>Loading…</p>`}
         <div class="buttons"><button onClick=${close}>Go back</button></div>`}
     </div>`;
-}
-
-/** @param {{ wait: Wait, schema: Schema, close: () => void }} props */
-function AnswerForm({ wait, schema, close }) {
-  const [draft, setDraft] = useState();
-  const [json, setJson] = useState(null);
-  const [{ busy, error }, setState] = useState({});
-  const form = useRef();
-  useLayoutEffect(() => {
-    form.current.querySelector(error ? '[aria-invalid="true"]' : 'input, select, textarea')?.focus();
-  }, [error, json === null]);
-
-  /** @param {import('./dialog.js').Submit} event */
-  async function submit(event) {
-    const audit = submitted(event);
-    setState({ busy: true });
-    try {
-      announce(await send(wait, { ...audit, payload: (json ? typedJson(json, schema) : toJson(schema, draft, true)) ?? 'null' }));
-      close();
-    } catch (failure) {
-      setState({ error: failure });
-    }
-  }
-
-  const shared = { label: 'Answer', path: 'payload', required: true, refused: error };
-  const toggle = () => setJson(json === null ? toJson(schema, draft, true) ?? '' : null);
-  return html`
-    <form ref=${form} onSubmit=${submit}>
-      ${json !== null && html`<${Field} ...${shared} schema=${{}} draft=${json} onChange=${setJson} />`}
-      ${json === null && !('default' in schema) && html`
-        <${kindOf(schema) === 'object' ? Members : Field} ...${shared} schema=${schema} draft=${draft} onChange=${setDraft} />`}
-      <div class="unplaced"><${Failure} error=${error} /></div>
-      <div class="audit"><${AuditFields} /></div>
-      <p class="hint">The first accepted answer is final. It is recorded in the job’s timeline.</p>
-      <div class="buttons">
-        ${kindOf(schema) !== 'json' && html`
-          <button type="button" class="mode" onClick=${toggle}>${json === null ? 'Edit as JSON' : 'Discard the JSON'}</button>`}
-        <button type="button" onClick=${close}>Go back</button>
-        <button class="primary" disabled=${busy}>${busy ? 'Sending…' : 'Send the answer'}</button>
-      </div>
-    </form>`;
 }
 
 /** @param {{ wait: Wait }} props */

@@ -19,6 +19,7 @@ import { ReportedProgress } from './progress.js';
 import { Release } from './keys.js';
 import { withLingering } from './lingering.js';
 import { Links, WorkflowLink, withLinks } from './links.js';
+import { Copy } from './new-job.js';
 import { Dismiss, RunAgain, StartOver } from './recover.js';
 import { SignalWait, UnreadSignals, withSignalWait } from './signals.js';
 import { Timeline } from './timeline.js';
@@ -131,6 +132,7 @@ function Actions({ job }) {
         text=${state === 'running' ? 'Its handler is asked to stop.' : 'It will not run.'} fields=${ending} run=${run('cancel')} />`}
       ${state === 'running' && html`<${Act} danger label="Interrupt…" title="Cancel the job and interrupt its handler?" confirm="Interrupt"
         text="This interrupts the handler’s thread." fields=${ending} run=${run('cancel', { interrupt: true })} />`}
+      ${!job.erasure && !failureOf && !(state === 'failed' && !isOpen) && html`<${Copy} job=${job} />`}
       <${WorkflowLink} job=${job} />
       ${state === 'failed' && errorType && html`<a class="button" href=${link('failed', null, { type, errorType })}>Same error</a>`}
       ${!job.erasure && html`<${BulkButton} action="erase" filter=${{ ids: id }} />`}

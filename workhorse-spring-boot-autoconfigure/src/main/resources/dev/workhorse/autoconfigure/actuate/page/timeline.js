@@ -2,11 +2,12 @@
 
 import { html } from './preact.js';
 import { AttemptError, AttemptLog } from './attempt.js';
-import { Time } from './parts.js';
+import { JobLink, Time } from './parts.js';
 import { ValueList, isMasked } from './value-list.js';
 
 const SENTENCES = {
   accepted: () => 'Accepted',
+  copied: ({ reason }) => html`Copied from <${JobLink} id=${reason} />`,
   replaced: () => 'Replaced by a later request',
   running: ({ attempt }) => `Attempt ${attempt} started`,
   'attempt-failed': ({ attempt, last }) => (last ? `Attempts ${attempt} to ${last} failed the same way`

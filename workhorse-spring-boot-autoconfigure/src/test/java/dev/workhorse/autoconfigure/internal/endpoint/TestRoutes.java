@@ -2,10 +2,12 @@ package dev.workhorse.autoconfigure.internal.endpoint;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import dev.workhorse.autoconfigure.internal.endpoint.route.Call;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteTable;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Router;
+import dev.workhorse.autoconfigure.internal.endpoint.route.StartableTypes;
 import dev.workhorse.autoconfigure.internal.endpoint.route.ValueMasker;
 import dev.workhorse.autoconfigure.internal.endpoint.store.OutcomeCounts;
 import dev.workhorse.runtime.Workhorse;
@@ -38,7 +40,7 @@ public final class TestRoutes {
 	private static OperationResponseBody call(Workhorse workhorse, ValueMasker values, OperationType type, String path,
 			Map<String, Object> arguments) {
 		RouteTable table = new RoutesConfiguration().workhorseRouteTable(workhorse, workhorse.jobs(),
-				new OutcomeCounts());
+				new OutcomeCounts(), new StartableTypes(Set.of()));
 		return new Router(table, workhorse, (caller) -> values)
 			.answer(new Call(Call.Channel.HTTP, SecurityContext.NONE, type, List.of(path.split("/", -1)), arguments));
 	}

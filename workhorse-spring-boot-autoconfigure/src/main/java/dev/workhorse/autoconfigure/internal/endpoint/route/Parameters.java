@@ -19,7 +19,7 @@ public final class Parameters {
 	/** The reason for an action. */
 	public static final Parameter<String> REASON = Parameter.text("reason").allowingEmpty();
 
-	/** The id that makes a retry or a redrive safe to repeat. */
+	/** The id that makes a retry, a redrive or the start of a job safe to repeat. */
 	public static final Parameter<String> REQUEST_ID = Parameter.text("requestId");
 
 	/** The {@code next} cursor of the previous page. */

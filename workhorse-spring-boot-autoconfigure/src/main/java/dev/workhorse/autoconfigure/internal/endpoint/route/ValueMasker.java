@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -54,12 +55,7 @@ public final class ValueMasker {
 		if (json == null || !this.showsValues) {
 			return maskText(path, json);
 		}
-		try {
-			return sanitized(path, mapper.readValue(json, Object.class), 0);
-		}
-		catch (JsonProcessingException ex) {
-			throw new IllegalStateException("Could not parse stored JSON", ex);
-		}
+		return sanitized(path, parse(json), 0);
 	}
 
 	/**
@@ -89,6 +85,29 @@ public final class ValueMasker {
 
 	public boolean isUnmasked(String path, Object value) {
 		return this.showsValues && value.equals(sanitized(path, value, 0));
+	}
+
+	/**
+	 * Whether the caller may see every value in the given JSON text.
+	 */
+	public boolean isJsonUnmasked(String path, String json) {
+		if (!this.showsValues) {
+			return false;
+		}
+		Object value = parse(json);
+		return Objects.equals(value, sanitized(path, value, 0));
+	}
+
+	/**
+	 * Parse stored JSON without masking it.
+	 */
+	public static @Nullable Object parse(String json) {
+		try {
+			return mapper.readValue(json, Object.class);
+		}
+		catch (JsonProcessingException ex) {
+			throw new IllegalStateException("Could not parse stored JSON", ex);
+		}
 	}
 
 	private @Nullable Object sanitized(String path, @Nullable Object value, int depth) {

@@ -1,0 +1,229 @@
+package dev.workhorse.internal.operations.start;
+
+import java.sql.Types;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.workhorse.Bounds;
+import dev.workhorse.EnqueueIdempotencyConflictException;
+import dev.workhorse.EnqueueKeyBusyException;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.EnqueueResult;
+import dev.workhorse.Idempotency;
+import dev.workhorse.Queue;
+import dev.workhorse.internal.key.KeyHasher;
+import dev.workhorse.internal.key.KeySpace;
+import dev.workhorse.internal.operations.control.KeyControl;
+import dev.workhorse.internal.operations.recovery.Dismissals;
+import dev.workhorse.internal.operations.start.StartResult.Outcome;
+import dev.workhorse.internal.sql.AuditValues;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.transaction.Session;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Starts jobs for operators in one job store. The job goes through the ordinary enqueue.
+ * The same transaction records who started the job, and dismisses a copied dead letter.
+ */
+public final class JobStarts {
+
+	private static final SqlStatement LOCK_REQUEST = SqlStatement.load(JobStarts.class, "lock-request.sql");
+
+	private static final SqlStatement FIND_STARTED_JOB = SqlStatement.load(JobStarts.class, "find-started-job.sql");
+
+	private static final SqlStatement FIND_ORIGINAL = SqlStatement.load(JobStarts.class, "find-original.sql");
+
+	private static final SqlStatement RECORD_START = SqlStatement.load(JobStarts.class, "record-start.sql");
+
+	private static final String REQUEST_KEY_SCOPE = "workhorse.start";
+
+	/**
+	 * The max wait for a key that another transaction has locked. That transaction may in
+	 * turn wait for the locked original. The wait is shorter than PostgreSQL's default
+	 * {@code deadlock_timeout}, so that the operator's request fails, and not the
+	 * application's transaction.
+	 */
+	private static final Duration MAX_KEY_WAIT = Duration.ofMillis(500);
+
+	private static volatile Function<Object, @Nullable JobStarts> accessor = (workhorse) -> null;
+
+	private final CallerTransaction transaction;
+
+	private final KeyHasher hasher;
+
+	private final Queue queue;
+
+	private final TypedPayloads payloads;
+
+	private final Dismissals dismissals;
+
+	private final KeyControl keys;
+
+	public JobStarts(CallerTransaction transaction, KeyHasher hasher, Queue queue, TypedPayloads payloads) {
+		this.transaction = transaction;
+		this.hasher = hasher;
+		this.queue = queue;
+		this.payloads = payloads;
+		this.dismissals = new Dismissals(transaction);
+		this.keys = new KeyControl(transaction, hasher);
+	}
+
+	/**
+	 * Register how {@link #of} finds the instance. {@code Workhorse} calls this, because
+	 * a public method on {@code Workhorse} would become part of the API.
+	 */
+	public static void register(Function<Object, @Nullable JobStarts> accessor) {
+		JobStarts.accessor = accessor;
+	}
+
+	/**
+	 * Return the instance for the current job store of a {@code Workhorse}.
+	 */
+	public static JobStarts of(Object workhorse) {
+		return Objects.requireNonNull(accessor.apply(workhorse), "This Workhorse has no job store");
+	}
+
+	public TypedPayloads payloads() {
+		return this.payloads;
+	}
+
+	/**
+	 * Start a job of a type that this node {@linkplain TypedPayloads#hasHandler handles}.
+	 */
+	public StartResult start(StartRequest request) {
+		// Compute everything that may need a connection of its own before the transaction
+		// takes one: the application's validator, and the secret for the hashes.
+		Start start = new Start(request, this.payloads.read(request.type(), request.payload()),
+				hash(Bounds.key("requestId", request.requestId())),
+				HexFormat.of().formatHex(hash(request.type(), String.valueOf(request.original()), request.payload())));
+		try {
+			return this.transaction.writeJoinably("start a job", (session) -> startOnce(session, start));
+		}
+		catch (EnqueueKeyBusyException ex) {
+			return new StartResult(Outcome.KEY_BUSY, null);
+		}
+		catch (DataAccessException ex) {
+			if (Session.isLockTimeout(ex)) {
+				return new StartResult(Outcome.KEY_BUSY, null);
+			}
+			throw ex;
+		}
+	}
+
+	private byte[] hash(String... parts) {
+		return this.hasher.digest(KeySpace.START, List.of(parts)).bytes();
+	}
+
+	// Repeats are found by the request's id, and not by the job's key. A @JobKey cannot
+	// tell a repeat from the application's request, and may be free again by now.
+	private StartResult startOnce(Session session, Start start) {
+		MapSqlParameterSource values = new MapSqlParameterSource("request", start.requestHash())
+			.addValue("content", start.contentHash())
+			.addValue("name", HexFormat.of().formatHex(start.requestHash()));
+		session.jdbc().query(LOCK_REQUEST, values, (row, index) -> true);
+		List<StartResult> earlier = session.jdbc()
+			.query(FIND_STARTED_JOB, values,
+					(row, index) -> new StartResult(
+							(row.getBoolean("differs")) ? Outcome.REQUEST_ID_OF_ANOTHER_JOB : Outcome.REPEATED,
+							row.getObject("id", UUID.class)));
+		if (!earlier.isEmpty()) {
+			return earlier.get(0);
+		}
+		UUID original = start.request().original();
+		return (original != null) ? copy(session, start, original) : create(session, start, null);
+	}
+
+	private StartResult copy(Session session, Start start, UUID originalId) {
+		this.dismissals.lock(session, originalId);
+		List<Original> found = session.jdbc()
+			.query(FIND_ORIGINAL, new MapSqlParameterSource("id", originalId), Original::read);
+		if (found.isEmpty()) {
+			return new StartResult(Outcome.ERASED, null);
+		}
+		Original original = found.get(0);
+		StartResult refusal = original.findRefusal(start.request().onlyIfDeadLetter());
+		if (refusal != null) {
+			return refusal;
+		}
+		StartResult result = create(session, start, original);
+		if (result.outcome() == Outcome.CREATED && original.failed()) {
+			this.dismissals.dismiss(originalId, start.request().audit());
+		}
+		return result;
+	}
+
+	private StartResult create(Session session, Start start, @Nullable Original original) {
+		StartResult result = session.withLockTimeout(MAX_KEY_WAIT, () -> enqueueAndTakeKey(start, original));
+		if (result.outcome() == Outcome.CREATED) {
+			ObjectNode details = AuditValues.json(start.request().audit()).put("content", start.contentHash());
+			if (original != null) {
+				details.put("copyOf", original.id().toString());
+			}
+			session.jdbc()
+				.update(RECORD_START,
+						new MapSqlParameterSource("id", result.jobId()).addValue("request", start.requestHash())
+							.addValue("details", details.toString())
+							.addValue("is_copy", original != null)
+							.addValue("trace_context", (original != null) ? original.traceContext() : null,
+									Types.VARCHAR));
+		}
+		return result;
+	}
+
+	// A copied dead letter passes its key on without a confirmation, because the copy
+	// replaces that dead letter.
+	private StartResult enqueueAndTakeKey(Start start, @Nullable Original original) {
+		StartResult result = enqueue(start, original);
+		if (result.outcome() != Outcome.KEY_HELD) {
+			return result;
+		}
+		UUID owner = Objects.requireNonNull(result.jobId());
+		boolean isCopiedDeadLetter = original != null && original.failed() && owner.equals(original.id());
+		if (!isCopiedDeadLetter && !owner.equals(start.request().releaseKeyOf())) {
+			return result;
+		}
+		this.keys.release(owner, null, start.request().audit());
+		return enqueue(start, original);
+	}
+
+	private StartResult enqueue(Start start, @Nullable Original original) {
+		String type = start.request().type();
+		EnqueueOptions.Schedulable options = EnqueueOptions.defaults();
+		if (options.key(type, start.payload()) == null) {
+			options = EnqueueOptions.idempotency(Idempotency.key(start.request().requestId()).scope(REQUEST_KEY_SCOPE));
+		}
+		try {
+			EnqueueResult result = this.queue.enqueueWithResult(type, start.payload(),
+					(original != null) ? original.addOptionsTo(options) : options);
+			return new StartResult((result.isAccepted()) ? Outcome.CREATED : Outcome.KEY_HELD, result.jobId());
+		}
+		catch (EnqueueIdempotencyConflictException ex) {
+			// Answer as for an equal payload, so that the outcome reveals nothing about
+			// the payload of the key's owner, which the operator may not be allowed to
+			// see.
+			return new StartResult(Outcome.KEY_HELD, ex.existingJobId());
+		}
+	}
+
+	/**
+	 * A request whose payload has been read.
+	 *
+	 * @param request the request
+	 * @param payload the payload, as an instance of the handler's class
+	 * @param requestHash the hash of the request's id
+	 * @param contentHash the hash of the type, the original and the payload
+	 */
+	@SuppressWarnings("ArrayRecordComponent")
+	private record Start(StartRequest request, @Nullable Object payload, byte[] requestHash, String contentHash) {
+	}
+
+}

@@ -1,0 +1,64 @@
+package dev.workhorse.internal.operations.start;
+
+import java.lang.reflect.Type;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.answer.DiscardReason;
+import dev.workhorse.internal.answer.TypedAnswers;
+import dev.workhorse.payload.PayloadCodec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a payload that an operator has typed as the class of this node's handler, with
+ * the checks that also apply to the answer to a signal.
+ */
+public final class TypedPayloads {
+
+	private final Supplier<Map<String, HandlerDefinition>> handlers;
+
+	private final TypedAnswers answers;
+
+	private final PayloadCodec codec;
+
+	public TypedPayloads(Supplier<Map<String, HandlerDefinition>> handlers, TypedAnswers answers, PayloadCodec codec) {
+		this.handlers = handlers;
+		this.answers = answers;
+		this.codec = codec;
+	}
+
+	public boolean hasHandler(String type) {
+		return this.handlers.get().containsKey(type);
+	}
+
+	/**
+	 * Return the JSON Schema of the payload of a job type.
+	 */
+	public String schema(String type) {
+		return this.answers.schemaOfGeneric(payloadType(type)).json();
+	}
+
+	/**
+	 * Read JSON as the payload of a job type.
+	 * @throws dev.workhorse.InvalidRequestException if the JSON does not fit the schema
+	 * @throws InvalidPayloadException if the class or the validator refuses the JSON
+	 */
+	@Nullable Object read(String type, String json) {
+		Type payloadType = payloadType(type);
+		this.answers.schemaOfGeneric(payloadType).findProblem(json).ifPresent((problem) -> {
+			throw problem.refusal();
+		});
+		DiscardReason reason = this.answers.findProblemWithGeneric(json, payloadType);
+		if (reason != null) {
+			throw new InvalidPayloadException(reason.text(), reason.message());
+		}
+		return this.codec.readStrictly(json, payloadType);
+	}
+
+	private Type payloadType(String type) {
+		return Objects.requireNonNull(this.handlers.get().get(type), () -> "No handler for " + type).payloadType();
+	}
+
+}

@@ -1,0 +1,163 @@
+package dev.workhorse.autoconfigure.internal.endpoint.job;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+
+import dev.workhorse.PrintableText;
+import dev.workhorse.autoconfigure.actuate.ActionDescriptor;
+import dev.workhorse.autoconfigure.internal.endpoint.response.Descriptors;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameter;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Refusal;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
+import dev.workhorse.autoconfigure.internal.endpoint.route.StartableTypes;
+import dev.workhorse.autoconfigure.internal.endpoint.route.TypedJson;
+import dev.workhorse.autoconfigure.internal.endpoint.route.ValueMasker;
+import dev.workhorse.internal.operations.start.InvalidPayloadException;
+import dev.workhorse.internal.operations.start.JobStarts;
+import dev.workhorse.internal.operations.start.StartRequest;
+import dev.workhorse.internal.operations.start.StartResult;
+import dev.workhorse.operations.JobDetails;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.WorkerNode;
+import dev.workhorse.runtime.Workhorse;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+
+/**
+ * Starts a new job, or a copy of a stored one, if the application has listed its type.
+ * The type is in the path, so that security rules can tell the types apart.
+ */
+public final class NewJobRoutes {
+
+	private static final Parameter<UUID> COPY_OF = Parameter.of("copyOf", UUID.class);
+
+	private static final Parameter<Boolean> ONLY_IF_DEAD_LETTER = Parameter.of("onlyIfDeadLetter", Boolean.class);
+
+	private static final Parameter<UUID> RELEASE_KEY_OF = Parameter.of("releaseKeyOf", UUID.class);
+
+	private final Workhorse workhorse;
+
+	private final Jobs jobs;
+
+	private final StartableTypes types;
+
+	public NewJobRoutes(Workhorse workhorse, Jobs jobs, StartableTypes types) {
+		this.workhorse = workhorse;
+		this.jobs = jobs;
+		this.types = types;
+	}
+
+	public List<Route> routes() {
+		return List.of(
+				Route.get("new-jobs")
+					.httpOnly()
+					.to((request) -> Descriptors.onlyPage(this.types.names().stream().sorted().toList())),
+				Route.get("new-jobs/{name}").reading(COPY_OF).httpOnly().to(this::showForm),
+				Route.action("new-jobs/{name}", "start")
+					.reading(Parameters.REQUEST_ID, TypedJson.PAYLOAD, COPY_OF, ONLY_IF_DEAD_LETTER, RELEASE_KEY_OF)
+					.httpOnly()
+					.to(this::start));
+	}
+
+	private Form showForm(RouteRequest request) {
+		String schema = startsOf(request.name()).payloads().schema(request.name());
+		return new Form(ValueMasker.parse(schema), payloadOfOriginal(request));
+	}
+
+	private ActionDescriptor start(RouteRequest request) {
+		JobStarts starts = startsOf(request.name());
+		// Check the original even if the request has a payload of its own. That payload
+		// may have been read from the endpoint, with masks in place of values.
+		String stored = payloadOfOriginal(request);
+		String typed = request.get(TypedJson.PAYLOAD);
+		boolean onlyIfDeadLetter = request.get(ONLY_IF_DEAD_LETTER, false);
+		if (onlyIfDeadLetter && stored == null) {
+			throw Refusal.of(ONLY_IF_DEAD_LETTER.name(), "needs 'copyOf'");
+		}
+		try {
+			StartResult result = starts.start(new StartRequest(request.require(Parameters.REQUEST_ID), request.name(),
+					(typed == null && stored != null) ? stored : TypedJson.parse(typed).text(), request.get(COPY_OF),
+					onlyIfDeadLetter, request.get(RELEASE_KEY_OF), request.audit()));
+			return new ActionDescriptor(request.action(), result.outcome().label(), request.actor(), result.jobId(),
+					null);
+		}
+		catch (InvalidPayloadException ex) {
+			throw refusal(ex, request.masker());
+		}
+	}
+
+	private JobStarts startsOf(String type) {
+		if (!this.types.names().contains(type)) {
+			throw refusal("Jobs of the type '%s' cannot be started here. To allow it, add the type to %s."
+				.formatted(type, StartableTypes.PROPERTY));
+		}
+		JobStarts starts = JobStarts.of(this.workhorse);
+		if (starts.payloads().hasHandler(type)) {
+			return starts;
+		}
+		throw refusal(this.jobs.workers()
+			.stream()
+			.filter((node) -> node.alive() && node.types().contains(type))
+			.map(WorkerNode::name)
+			.findFirst()
+			.map((node) -> ("This node has no handler for '%s', so it lacks the payload's class. "
+					+ "Use the page or the endpoint of a node that has the handler, such as %s.")
+				.formatted(type, node))
+			.orElse("No running worker has a handler for '%s'. Start one, or correct the type in %s.".formatted(type,
+					StartableTypes.PROPERTY)));
+	}
+
+	/**
+	 * Return the payload of the job to copy as JSON text, or {@code null} if the request
+	 * copies no job.
+	 */
+	private @Nullable String payloadOfOriginal(RouteRequest request) {
+		UUID id = request.get(COPY_OF);
+		if (id == null) {
+			return null;
+		}
+		JobDetails original = this.jobs.find(id)
+			.filter((job) -> job.type().equals(request.name()))
+			.orElseThrow(() -> Refusal.of(COPY_OF.name(),
+					"must be the id of a stored job of the type '%s'".formatted(request.name())));
+		if (original.erasure() != null) {
+			throw refusal("The job cannot be copied, because its data was erased.");
+		}
+		String payload = Objects.requireNonNullElse(original.payload(), "null");
+		if (!request.masker().isJsonUnmasked("payload", payload)) {
+			throw refusal("The job cannot be copied, because its payload is masked for you, in whole or in part. "
+					+ "Start a new job instead, or see management.endpoint.workhorse.show-values.");
+		}
+		return payload;
+	}
+
+	// The message begins with the path of a field if one is known, so that the page can
+	// show the message at that field.
+	private static InvalidEndpointRequestException refusal(InvalidPayloadException ex, ValueMasker masker) {
+		String full = ex.applicationMessage();
+		String message = (full != null && masker.isUnmasked("error.message", full)) ? full
+				: Objects.toString(ex.getMessage());
+		int field = message.indexOf("'payload");
+		return refusal((field >= 0) ? message.substring(field) : "'payload' is not accepted: " + message);
+	}
+
+	private static InvalidEndpointRequestException refusal(String message) {
+		return new InvalidEndpointRequestException(PrintableText.of(message), PrintableText.of(message));
+	}
+
+	/**
+	 * The data for the form that starts a job.
+	 *
+	 * @param schema the JSON Schema of the payload
+	 * @param payload the payload of the job to copy. It is JSON text, because a browser
+	 * would round large numbers and decimals.
+	 */
+	private record Form(@Nullable Object schema, @Nullable String payload) implements OperationResponseBody {
+	}
+
+}

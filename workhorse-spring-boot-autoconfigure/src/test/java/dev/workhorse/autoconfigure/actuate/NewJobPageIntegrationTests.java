@@ -1,0 +1,286 @@
+package dev.workhorse.autoconfigure.actuate;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.Queue;
+import dev.workhorse.autoconfigure.actuate.StartableShop.Capture;
+import dev.workhorse.autoconfigure.actuate.StartableShop.Mail;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.JobDetails;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.Polling;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for starting and copying jobs on the page. They use the keyboard at the width of
+ * a phone.
+ */
+@Tag(Kind.BROWSER)
+class NewJobPageIntegrationTests {
+
+	@RegisterExtension
+	static final PageFixture page = new PageFixture(StartableShop.class, StartableShop.TYPES);
+
+	private static final Audit BOB = new Audit("bob", "on call");
+
+	private final Browser browser = page.browser();
+
+	private final Jobs jobs = page.bean(Jobs.class);
+
+	private final Queue queue = page.bean(Queue.class);
+
+	private List<UUID> jobsBefore;
+
+	@Test
+	void refusedPayloadKeepsWhatWasTypedAndStartsOnceCorrected() throws Exception {
+		newJob("mail.send");
+		type("to", "grace");
+		type("text", "<img src=x> 007");
+		confirm("Start the job");
+		this.browser.awaitText("to must be a well-formed email address");
+		assertThat(this.browser.run("document.activeElement.value").asText()).isEqualTo("grace");
+		assertThat(startedJobs()).isEmpty();
+		expectRefusedRequest();
+		inspect("new-job-refused");
+
+		type("to", "grace@example.com");
+		press("Enter", 13);
+		JobDetails job = startedJob("The job was started.");
+		assertThat(job.payload()).contains("\"grace@example.com\"", "\"<img src=x> 007\"");
+		activate("The job");
+		assertThat(this.browser.awaitText("What happened")).contains("by ada: ticket 4711", "<img src=x> 007");
+		assertThat(this.browser.run("document.querySelector('img')").isNull()).isTrue();
+		open("jobs");
+		this.browser.awaitText("found.");
+		inspect("new-job-button");
+	}
+
+	@Test
+	void doubleClickStartsOneJob() throws Exception {
+		newJob("reindex");
+		type("Your name", "ada");
+		type("Reason", "ticket 4711");
+		// Both clicks arrive before the button is disabled. The page must send both.
+		this.browser.run("""
+				var starts = [], send = fetch;
+				fetch = (url, options) => {
+				  const response = send(url, options);
+				  if (options.method === 'POST') starts.push(response);
+				  return response;
+				};
+				document.querySelector('dialog .primary').click();
+				document.querySelector('dialog .primary').click()""");
+		Polling.await("two requests")
+			.until(() -> this.browser.run("Promise.all(starts).then(({ length }) => length)").asInt() == 2);
+		startedJob("The job was started.");
+	}
+
+	@Test
+	void heldKeyShowsItsJobAndCanBeReleased() throws Exception {
+		UUID owner = await(this.queue.enqueue(new Capture(1, BigDecimal.ONE)), JobState.SUCCEEDED).id();
+		newJob("invoice.capture");
+		type("invoice", "1");
+		type("amount", "2.50");
+		confirm("Start the job");
+		assertThat(this.browser.awaitText("holds the key of this payload")).contains(owner.toString().substring(24));
+		assertThat(startedJobs()).isEmpty();
+		inspect("new-job-held-key");
+
+		assertThat(focused()).startsWith("Release the key");
+		press(" ", 32);
+		activate("Start the job");
+		assertThat(startedJob("The job was started.").payload()).contains("2.50");
+		assertThat(this.jobs.find(owner).orElseThrow().key()).isNull();
+	}
+
+	@Test
+	void copyOfASuccessKeepsTheFieldsThatWereNotEdited() throws Exception {
+		Mail mail = new Mail("grace@example.com", "Dear \"Grace\": 1,\r\nhello",
+				Instant.parse("2030-01-02T03:04:05.123456789Z"), Duration.ofMillis(1500), List.of());
+		JobDetails original = await(this.queue.enqueue(mail, EnqueueOptions.defaults().tags("customer:7")),
+				JobState.SUCCEEDED);
+		copy(original.id());
+		assertThat(this.browser.awaitText("effects will happen again")).contains("customer:7");
+		inspect("copy-success");
+		type("to", "alan@example.com");
+		confirm("Start the copy");
+		JobDetails copy = startedJob("The copy was started.");
+		assertThat(copy.payload()).isEqualTo(original.payload().replace("grace@", "alan@"));
+		assertThat(copy.tags()).containsExactly("customer:7");
+		activate("The copy");
+		this.browser.awaitText("Copied from " + original.id().toString().substring(24));
+	}
+
+	@Test
+	void copyOfACancelledJobKeepsLargeNumbersAndDecimals() throws Exception {
+		UUID original = this.queue.enqueue(new Capture(9007199254740993L, new BigDecimal("0.10000000000000000010")),
+				EnqueueOptions.defaults().delay(Duration.ofDays(1)));
+		this.jobs.cancel(original, BOB);
+		copy(original);
+		activate("Edit as JSON");
+		assertThat(Polling.await("the JSON").until(this::focusedValue, (value) -> value.startsWith("{")))
+			.contains("9007199254740993", "0.10000000000000000010");
+		confirm("Start the copy");
+		assertThat(startedJob("The copy was started.").payload())
+			.isEqualTo(this.jobs.find(original).orElseThrow().payload());
+	}
+
+	@Test
+	void deadLetterIsCopiedWithACorrectedPayloadAndDismissed() throws Exception {
+		UUID letter = deadLetter(9007199254740995L);
+		copy(letter);
+		this.browser.awaitText("The failed job will be dismissed");
+		inspect("copy-dead-letter");
+		type("amount", "19.90");
+		confirm("Start the copy");
+		assertThat(startedJob("The copy was started, and the failed job dismissed.").payload())
+			.contains("9007199254740995", "19.90");
+		assertThat(this.jobs.find(letter).orElseThrow().isDismissed()).isTrue();
+	}
+
+	@Test
+	void deadLetterThatAColleagueHandlesMeanwhileIsNotCopied() throws Exception {
+		UUID letter = deadLetter(3);
+		copy(letter);
+		type("amount", "1");
+		this.jobs.dismiss(letter, BOB);
+		confirm("Start the copy");
+		this.browser.awaitText("somebody has run, copied or dismissed the failed job meanwhile");
+		assertThat(focused()).isEqualTo("Start the copy");
+		UUID redrive = this.jobs.redrive(letter, "meanwhile", BOB).jobId();
+		press("Enter", 13);
+		this.browser.awaitText("a newer job has taken over the work");
+		assertThat(startedJobs()).containsExactly(redrive);
+	}
+
+	@Test
+	void memberThatTheClassLacksIsShownAsJsonInsteadOfDropped() throws Exception {
+		copy(this.queue.enqueue("mail.send", Map.of("to", "grace@example.com", "former", 1),
+				EnqueueOptions.defaults().delay(Duration.ofDays(1))));
+		this.browser.awaitText("The original has not finished");
+		confirm("Start the copy");
+		this.browser.awaitText("Payload.former must be absent");
+		assertThat(focusedValue()).contains("\"former\": 1");
+		expectRefusedRequest();
+		inspect("copy-json");
+	}
+
+	@Test
+	void copyOfAnUnlistedTypeOrAMaskedPayloadSaysWhyNot() throws Exception {
+		copy(this.queue.enqueue("payment", "DE02"));
+		this.browser.awaitText("add the type to management.endpoint.workhorse.startable-types");
+		copy(this.queue.enqueue("mail.send", Map.of("to", "grace@example.com", "card", "4111-1111")));
+		assertThat(this.browser.awaitText("its payload is masked for you")).doesNotContain("4111-1111",
+				"Start the copy");
+		expectRefusedRequest();
+	}
+
+	private UUID deadLetter(long invoice) {
+		return await(this.queue.enqueue(new Capture(invoice, BigDecimal.valueOf(-1))), JobState.FAILED).id();
+	}
+
+	private JobDetails await(UUID job, JobState state) {
+		return StartableShop.await(this.jobs, job, state);
+	}
+
+	private void open(String view) throws Exception {
+		this.jobsBefore = StartableShop.ids(this.jobs);
+		page.open(view).look(390, 900, false);
+	}
+
+	private void newJob(String type) throws Exception {
+		open("jobs");
+		activate("New job…");
+		Polling.await("the list of types").until(this::focused, (label) -> label.startsWith("Job type"));
+		press(type.substring(0, 1), Character.toUpperCase(type.charAt(0)));
+		assertThat(focusedValue()).isEqualTo(type);
+	}
+
+	private void copy(UUID job) throws Exception {
+		open("job/" + job);
+		activate("Copy…");
+	}
+
+	private void confirm(String button) throws Exception {
+		type("Your name", "ada");
+		type("Reason", "ticket 4711");
+		activate(button);
+	}
+
+	private void type(String label, String text) throws Exception {
+		tabTo(label);
+		this.browser.run("document.activeElement.select()");
+		this.browser.call("Input.insertText", Map.of("text", text));
+	}
+
+	private void activate(String control) throws Exception {
+		tabTo(control);
+		press("Enter", 13);
+	}
+
+	private void tabTo(String control) throws Exception {
+		Polling.await("the control '" + control + "'").until(() -> this.browser.run("""
+				[...(document.querySelector('dialog[open]') ?? document).querySelectorAll('label, button, a')]
+				  .some(({ innerText }) => innerText.trim().startsWith('%s'))""".formatted(control)).asBoolean());
+		for (int i = 0; i < 100 && !focused().startsWith(control); i++) {
+			press("Tab", 9);
+		}
+		assertThat(focused()).startsWith(control);
+	}
+
+	private String focused() throws Exception {
+		return this.browser.run("(document.activeElement.labels?.[0] ?? document.activeElement).innerText.trim()")
+			.asText();
+	}
+
+	private String focusedValue() throws Exception {
+		return this.browser.run("document.activeElement.value").asText();
+	}
+
+	private void press(String key, int code) throws Exception {
+		String text = Map.of("Enter", "\r", "Tab", "").getOrDefault(key, key);
+		for (String type : List.of("keyDown", "keyUp")) {
+			this.browser.call("Input.dispatchKeyEvent", Map.of("type", type, "key", key, "windowsVirtualKeyCode", code,
+					"text", (type.equals("keyDown")) ? text : ""));
+		}
+	}
+
+	private List<UUID> startedJobs() {
+		List<UUID> started = new ArrayList<>(StartableShop.ids(this.jobs));
+		started.removeAll(this.jobsBefore);
+		return started;
+	}
+
+	private JobDetails startedJob(String message) {
+		this.browser.awaitText(message);
+		List<UUID> started = startedJobs();
+		assertThat(started).hasSize(1);
+		return await(started.get(0), JobState.SUCCEEDED);
+	}
+
+	private void expectRefusedRequest() {
+		assertThat(this.browser.takeComplaints()).allMatch((complaint) -> complaint.contains("status of 400"));
+	}
+
+	private void inspect(String name) throws Exception {
+		assertThat(this.browser
+			.run("[...document.querySelectorAll('dialog')].every((box) => box.scrollWidth <= box.clientWidth)")
+			.asBoolean()).as("the dialog fits").isTrue();
+		page.inspect(name);
+		this.browser.look(390, 900, false);
+	}
+
+}
