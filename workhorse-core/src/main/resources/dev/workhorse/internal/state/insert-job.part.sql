@@ -31,6 +31,7 @@ cross join lateral (
       workhorse.slot_end(created_at, slot_ms), created_at + hold_ms * interval '1 millisecond',
       case when key_mode = 'while-unfinished' then timestamptz 'epoch' end
     ),
-    secret_tag, parent_id, child_name, cancel_with_parent, depth, event, cast(occurrence as jsonb), redrive_of, redrive_request
+    secret_tag, parent_id, child_name, cancel_with_parent, depth, event, cast(occurrence as jsonb), redrive_of,
+    redrive_request
   from new_job
 ) as given
