@@ -46,7 +46,7 @@ interface Traffic {
 				new SlotTraffic(), new CrowdTraffic(), new EventTraffic(), new FamilyTraffic(), new LinkedTraffic(),
 				new PostingTraffic(), new BatchTraffic(), new SignalTraffic(), new RedriveTraffic(),
 				new FailureTraffic(), new ProviderTraffic(), new ErasureTraffic(), new DirectTraffic(),
-				new EffectTraffic(), new AbortTraffic());
+				new EffectTraffic(), new AbortTraffic(), new WhileUnfinishedTraffic());
 	}
 
 }
