@@ -12,6 +12,7 @@ import javax.sql.DataSource;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.DeadAttempts;
 import dev.workhorse.Invariants;
+import dev.workhorse.internal.worker.claim.ClaimSwitches;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.OwnPostgresServer;
@@ -51,7 +52,7 @@ class ChaosIntegrationTests {
 	private static final int DEAD_ATTEMPTS = 20_000;
 
 	private static final List<String> TIMED_QUEUES = List.of("limited", "exclusive", "rated", "ordered", "recurring",
-			"retried", "bulk", "charges");
+			"retried", "bulk", "charges", BurstTraffic.KIND);
 
 	/** What is paused while it logs in must not keep the server from stopping. */
 	private static final Map<String, String> CONFIG = Map.of("fsync", "off", "authentication_timeout", "5s",
@@ -75,6 +76,7 @@ class ChaosIntegrationTests {
 				direct.execute("begin; select pg_current_xact_id(); prepare transaction 'report'");
 				DeadAttempts.add(direct, DEAD_ATTEMPTS);
 			}
+			ClaimSwitches switches = ClaimSwitches.logIn(direct);
 			Faults faults = new Faults(new Random(seed), own, proxy, database.jdbcUrl(), directory);
 			try {
 				faults.nodes().forEach((node) -> node.awaitLine("working"));
@@ -84,7 +86,9 @@ class ChaosIntegrationTests {
 				for (boolean autoCommit : List.of(true, false)) {
 					callers.start(pool(database, proxy, autoCommit), 4, seed);
 				}
-				callers.startSteady(new AbortTraffic(), Duration.ofMillis(200), pool(database, proxy, true), seed);
+				DataSource steady = pool(database, proxy, true);
+				callers.startSteady(new AbortTraffic(), Duration.ofMillis(200), steady, seed);
+				callers.startSteady(new BurstTraffic(), Duration.ofMillis(300), steady, seed);
 				// races need no faults, but many requests
 				Polling.await("many requests").until(() -> callers.requests().count() > REQUESTS);
 				// under an old snapshot, no request claims its job
@@ -99,10 +103,16 @@ class ChaosIntegrationTests {
 				Polling.await("handlers that count")
 					.ignoreExceptionsMatching(Outages::explain)
 					.until(() -> queuesWithEvidence(direct), (queues) -> queues.containsAll(TIMED_QUEUES));
+				// under an old snapshot, nodes use only the round robin
+				Polling.await("switches between claims")
+					.ignoreExceptionsMatching(Outages::explain)
+					.until(() -> switches.missingOf(ClaimSwitches.PER_KEY),
+							(missing) -> oldSnapshot || missing.isEmpty());
 				callers.stop();
 				Evidence.awaitEnd(direct);
 				faults.close();
 				report(direct, faults, callers);
+				System.out.println("Switches between claims: " + switches);
 				System.out.println("On the small pool: " + purchases.counts());
 				Invariants.check(database.dataSource());
 				callers.requests().store(database.dataSource());

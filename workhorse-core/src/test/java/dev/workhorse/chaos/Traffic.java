@@ -41,12 +41,12 @@ interface Traffic {
 
 	static List<Traffic> all() {
 		return List.of(new RecurringTraffic(), new RetryTraffic(), new BulkTraffic(), new OrderedTraffic(),
-				new RatedTraffic(), new LimitedTraffic(), new PlainTraffic(), new IdempotentTraffic(),
-				new DebouncedTraffic(), new ThrottledTraffic(), new DedupedTraffic(), new LatestTraffic(),
-				new SlotTraffic(), new CrowdTraffic(), new EventTraffic(), new FamilyTraffic(), new LinkedTraffic(),
-				new PostingTraffic(), new BatchTraffic(), new SignalTraffic(), new RedriveTraffic(),
-				new FailureTraffic(), new ProviderTraffic(), new ErasureTraffic(), new DirectTraffic(),
-				new EffectTraffic(), new AbortTraffic(), new WhileUnfinishedTraffic());
+				new RatedTraffic(), new LimitedTraffic(), new BurstTraffic(), new PlainTraffic(),
+				new IdempotentTraffic(), new DebouncedTraffic(), new ThrottledTraffic(), new DedupedTraffic(),
+				new LatestTraffic(), new SlotTraffic(), new CrowdTraffic(), new EventTraffic(), new FamilyTraffic(),
+				new LinkedTraffic(), new PostingTraffic(), new BatchTraffic(), new SignalTraffic(),
+				new RedriveTraffic(), new FailureTraffic(), new ProviderTraffic(), new ErasureTraffic(),
+				new DirectTraffic(), new EffectTraffic(), new AbortTraffic(), new WhileUnfinishedTraffic());
 	}
 
 }

@@ -70,11 +70,11 @@ class PlanIntegrationTests {
 	@ParameterizedTest
 	@CsvSource({ "claim-jobs.sql, job_run_ready_idx", "claim-from-start.sql, job_run_ready_idx",
 			"claim-within-limits.sql, job_run_ready_idx", "find-ready-job.sql, job_run_ready_idx",
-			"record-results.sql, job_run_pk",
-			"suspend-attempts.sql, job_run_pk", "renew-leases.sql, job_run_pk", "find-endings.sql, job_run_pk",
-			"promote-jobs.sql, job_run_scheduled_idx", "promote-jobs.sql, job_run_ready_idx",
-			"promote-jobs.sql, job_run_running_idx", "promote-jobs.sql, recurring_job_next_idx",
-			"find-expired-leases.sql, job_run_running_idx", "recover-leases.sql, job_run_pk" })
+			"record-results.sql, job_run_pk", "suspend-attempts.sql, job_run_pk", "renew-leases.sql, job_run_pk",
+			"find-endings.sql, job_run_pk", "promote-jobs.sql, job_run_scheduled_idx",
+			"promote-jobs.sql, job_run_ready_idx", "promote-jobs.sql, job_run_running_idx",
+			"promote-jobs.sql, recurring_job_next_idx", "find-expired-leases.sql, job_run_running_idx",
+			"recover-leases.sql, job_run_pk" })
 	void usesItsIndex(String file, String index) throws SQLException {
 		try (Connection connection = database.database().newConnection();
 				Statement statement = connection.createStatement()) {

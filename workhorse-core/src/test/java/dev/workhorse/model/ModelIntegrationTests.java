@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import dev.workhorse.internal.worker.claim.ClaimSwitches;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestSeed;
 import dev.workhorse.testsupport.TestSize;
@@ -76,6 +77,7 @@ class ModelIntegrationTests {
 					.toList());
 		int steps = 0;
 		try (Store store = new Store()) {
+			ClaimSwitches switches = store.logClaimSwitches();
 			boolean done = false;
 			for (long seed = SEED; !done; seed++) {
 				Sequence sequence = Sequence.draw(store, seed, (outcome) -> reached.merge(outcome, 1, Integer::sum));
@@ -84,10 +86,15 @@ class ModelIntegrationTests {
 				}
 				steps += sequence.steps().size();
 				missing.removeAll(reached.keySet());
-				done = steps >= STEPS || (steps >= MINIMUM_STEPS && missing.size() <= MAX_MISSING_OUTCOMES);
+				done = steps >= STEPS || (steps >= MINIMUM_STEPS && missing.size() <= MAX_MISSING_OUTCOMES
+						&& switches.missingOf(ClaimSwitches.ALL).isEmpty());
 				if (seed % SEQUENCES_PER_LOG_LINE == 0 || done) {
 					logger.info("No violation in {} steps, seeds {} to {}", steps, SEED, seed);
 				}
+			}
+			logger.info("Switches between claims: {}", switches);
+			if (STEPS >= DEFAULT_STEPS) {
+				assertThat(switches.missingOf(ClaimSwitches.ALL)).as("switches that no node made").isEmpty();
 			}
 		}
 		logger.info("Outcomes: {}; not reached: {}", reached, missing);

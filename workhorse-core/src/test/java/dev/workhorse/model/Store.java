@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 
 import javax.sql.DataSource;
 
+import dev.workhorse.internal.worker.claim.ClaimSwitches;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.runtime.JobStore;
@@ -112,6 +113,10 @@ final class Store implements AutoCloseable {
 	void declareBeside(Store neighbour) {
 		this.declared = new Declared(
 				List.of(JobStore.named("modelled"), JobStore.named("neighbour").inDatabase(neighbour.handlers)));
+	}
+
+	ClaimSwitches logClaimSwitches() {
+		return ClaimSwitches.logIn(this.jdbc);
 	}
 
 	WorkhorseBuilder builder() {

@@ -22,6 +22,10 @@ public record ClaimRequest(String queue, Collection<String> types, @Nullable Col
 	/** The cursors of a claim that reads the whole queue. */
 	public static final List<ClaimCursor> FROM_START = List.of(ClaimCursor.START);
 
+	ClaimRequest withMaxJobs(int jobs) {
+		return new ClaimRequest(this.queue, this.types, this.ahead, jobs, this.after);
+	}
+
 	ClaimRequest withCursors(List<ClaimCursor> cursors) {
 		return new ClaimRequest(this.queue, this.types, this.ahead, this.maxJobs, cursors);
 	}

@@ -1,21 +1,38 @@
 package dev.workhorse.internal.worker.claim;
 
+import java.time.Duration;
+import java.util.Optional;
+
 /**
  * Claims jobs for free handler threads from a queue with limits, and avoids the costly
- * statement of {@link LimitedClaims} where a cheaper one gives the same result. The end
- * of a job causes a claim that usually finds nothing, so a claim for which no job was
- * announced first checks whether the queue has any ready job.
- * <p>
- * That pre-check loses no wake-up. A claim can take only jobs that its snapshot shows as
- * ready, and a job that becomes ready later wakes the dispatcher again in either case.
+ * statement of {@link LimitedClaims} where a cheaper one gives the same result:
+ * <ul>
+ * <li>The end of a job causes a claim that usually finds nothing. So a claim for which no
+ * job was announced first checks whether the queue has any ready job. That pre-check
+ * loses no wake-up: a claim can take only jobs that its snapshot shows as ready, and a
+ * job that becomes ready later wakes the dispatcher again in either case.
+ * <li>If the only limit is the concurrency per key, and all ready jobs fit into the
+ * claim, {@code claim-few-jobs.sql} takes every job that can start. No key has to wait
+ * for another then, so the round robin stays where it is.
+ * </ul>
  */
 final class LimitedClaimShortcuts {
 
+	/**
+	 * The max number of ready jobs for {@code claim-few-jobs.sql}. It runs a query for
+	 * each job, so with many jobs the round robin is cheaper.
+	 */
+	static final int MAX_FEW_JOBS = 8;
+
 	private final PostgresClaims claims;
+
+	private final QueueSettings settings;
 
 	private final LimitedClaims limitedClaims;
 
 	private final ShortcutBackOff preCheck = new ShortcutBackOff();
+
+	private final ShortcutBackOff fewJobs = new ShortcutBackOff();
 
 	/**
 	 * Whether a job was announced since the last claim began. The flag only chooses the
@@ -23,8 +40,9 @@ final class LimitedClaimShortcuts {
 	 */
 	private volatile boolean jobAnnounced = true;
 
-	LimitedClaimShortcuts(PostgresClaims claims, LimitedClaims limitedClaims) {
+	LimitedClaimShortcuts(PostgresClaims claims, QueueSettings settings, LimitedClaims limitedClaims) {
 		this.claims = claims;
+		this.settings = settings;
 		this.limitedClaims = limitedClaims;
 	}
 
@@ -34,32 +52,42 @@ final class LimitedClaimShortcuts {
 	}
 
 	SlotClaim claim(ClaimRequest request) {
-		boolean announced = this.jobAnnounced;
-		this.jobAnnounced = false;
-		SlotClaim claim;
-		if (this.limitedClaims.allowsShortcuts() && !announced && preCheckFindsNoJob(request.queue())) {
-			this.limitedClaims.forgetFreedKeys();
-			claim = SlotClaim.NOTHING;
-		}
-		else {
-			claim = this.limitedClaims.claim(request);
-		}
+		SlotClaim claim = tryShortcuts(request).orElseGet(() -> this.limitedClaims.claim(request));
 		if (!claim.jobs().isEmpty()) {
 			this.preCheck.onJobsClaimed();
+			this.fewJobs.onJobsClaimed();
 		}
 		return claim;
 	}
 
-	private boolean preCheckFindsNoJob(String queue) {
-		if (this.preCheck.isSuspended()) {
-			return false;
+	private Optional<SlotClaim> tryShortcuts(ClaimRequest request) {
+		boolean announced = this.jobAnnounced;
+		this.jobAnnounced = false;
+		if (!this.limitedClaims.allowsShortcuts()) {
+			return Optional.empty();
 		}
-		if (this.claims.hasReadyJob(queue)) {
-			this.preCheck.onFailure();
-			return false;
+		Optional<SlotClaim> claim = (announced) ? Optional.empty()
+				: this.preCheck.attempt(() -> claimNothingIfEmpty(request.queue()));
+		if (claim.isEmpty() && this.settings.limitsOnlyConcurrencyPerKey()) {
+			claim = this.fewJobs.attempt(() -> claimFewJobs(request));
 		}
-		this.preCheck.onSuccess();
-		return true;
+		if (claim.isPresent()) {
+			this.limitedClaims.forgetFreedKeys();
+		}
+		return claim;
+	}
+
+	private Optional<SlotClaim> claimNothingIfEmpty(String queue) {
+		return (this.claims.hasReadyJob(queue)) ? Optional.empty() : Optional.of(SlotClaim.NOTHING);
+	}
+
+	private Optional<SlotClaim> claimFewJobs(ClaimRequest request) {
+		return this.claims.claimFewJobs(request.withMaxJobs(Math.min(request.maxJobs(), MAX_FEW_JOBS)), this.settings)
+			.map((claim) -> {
+				Duration untilNext = (claim.skippedBusyKey()) ? LimitedClaims.PAUSE_BETWEEN_CLAIMS
+						: SlotClaim.UNTIL_WOKEN;
+				return new SlotClaim(claim.jobs(), untilNext);
+			});
 	}
 
 }

@@ -1,5 +1,8 @@
 package dev.workhorse.internal.worker.claim;
 
+import java.util.Optional;
+import java.util.function.Supplier;
+
 /**
  * Suspends a {@linkplain LimitedClaimShortcuts shortcut} that keeps failing, because each
  * failure costs a statement in addition to the claim. The suspension doubles with each
@@ -16,17 +19,24 @@ final class ShortcutBackOff {
 	/** The first failure suspends nothing, because it may be a coincidence. */
 	private int nextSuspension;
 
-	boolean isSuspended() {
-		return this.suspendedClaims > 0;
-	}
-
-	void onSuccess() {
-		this.nextSuspension = 0;
-	}
-
-	void onFailure() {
-		this.suspendedClaims = this.nextSuspension;
-		this.nextSuspension = Math.min(MAX_SUSPENDED_CLAIMS, Math.max(1, 2 * this.nextSuspension));
+	/**
+	 * Run the shortcut, unless it is suspended.
+	 * @param shortcut returns an empty result if it fails
+	 * @return empty if the shortcut is suspended or has failed
+	 */
+	Optional<SlotClaim> attempt(Supplier<Optional<SlotClaim>> shortcut) {
+		if (this.suspendedClaims > 0) {
+			return Optional.empty();
+		}
+		Optional<SlotClaim> claim = shortcut.get();
+		if (claim.isPresent()) {
+			this.nextSuspension = 0;
+		}
+		else {
+			this.suspendedClaims = this.nextSuspension;
+			this.nextSuspension = Math.min(MAX_SUSPENDED_CLAIMS, Math.max(1, 2 * this.nextSuspension));
+		}
+		return claim;
 	}
 
 	void onJobsClaimed() {

@@ -10,6 +10,10 @@
  * first job of each concurrency key can be claimed, whatever its state, so the order does
  * not depend on when jobs are made ready.
  * <p>
+ * A queue with limits has two claim statements, and {@code LimitedClaimShortcuts} chooses
+ * between them. Both take the same locks, and count and order jobs with the same stored
+ * functions, so nodes can use them side by side.
+ * <p>
  * The class {@code ClaimScanState} only narrows down where a claim of a queue with limits
  * looks. Limits and order are checked under locks, so it can delay a job but never start
  * a wrong one. The exception is the count of running jobs for the limit of a whole queue,

@@ -14,6 +14,9 @@ import dev.workhorse.internal.worker.scan.OldSnapshot;
 import dev.workhorse.testsupport.StatementCounter;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,6 +30,8 @@ class LimitedClaimShortcutsIntegrationTests extends AbstractPartsTests {
 	private static final QueueSettings WITH_TOTAL = ONE_PER_KEY.withQueueLimits(new Limits(1_000, null));
 
 	private static final String PRE_CHECK = "pre-check";
+
+	private static final String FEW = "claim of few jobs";
 
 	private static final String GENERAL = "general claim";
 
@@ -131,6 +136,71 @@ class LimitedClaimShortcutsIntegrationTests extends AbstractPartsTests {
 		assertThat(sent()).containsOnly(GENERAL);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "8, 10, true", "9, 10, false", "3, 3, true", "4, 3, false" })
+	void roundRobinIsLeftOutOnlyIfFewJobsAreReadyAndAllFit(int ready, int slots, boolean few) {
+		start(ONE_PER_KEY);
+		jobs(ready, "concurrency_key = job_id");
+		this.claimer.onJobReady();
+		assertThat(this.claimer.claimForFreeSlots(slots).jobs()).hasSize(Math.min(ready, slots))
+			.allMatch((job) -> job.limited().blocksOthers());
+		assertThat(sent()).isEqualTo((few) ? List.of(FEW) : List.of(FEW, GENERAL));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "total", "rate", "rate per key" })
+	void otherLimitsNeedTheGeneralClaim(String limit) {
+		Rate rate = new Rate(1, MINUTE);
+		start(switch (limit) {
+			case "total" -> ONE_PER_KEY.withQueueLimits(new Limits(1, null));
+			case "rate" -> ONE_PER_KEY.withQueueLimits(new Limits(null, rate));
+			default -> ONE_PER_KEY.withKeyLimits(new Limits(2, rate));
+		});
+		keyed("a");
+		keyed((limit.equals("rate per key")) ? "a" : "b");
+		this.claimer.onJobReady();
+		assertThat(claim().jobs()).hasSize(1);
+		assertThat(sent()).containsExactly(GENERAL);
+	}
+
+	@Test
+	void claimOfFewJobsIsRarelyTriedInABacklogAndUsedAgainAfterIt() {
+		start(ONE_PER_KEY);
+		jobs(28, "concurrency_key = 'a'");
+		IntStream.range(0, 28).forEach((i) -> claimAndEndOneJob());
+		assertThat(sent()).filteredOn(FEW::equals).hasSize(6);
+		for (int i = 0; i < 6; i++) {
+			keyed("a");
+			this.claimer.onJobReady();
+			claimAndEndOneJob();
+		}
+		assertThat(sent()).containsExactly(GENERAL, GENERAL, GENERAL, GENERAL, FEW, FEW);
+	}
+
+	@Test
+	void roundRobinContinuesAfterAClaimOfFewJobs() {
+		start(QueueSettings.DEFAULTS.withKeyLimits(new Limits(9, null)));
+		keyed("a");
+		keyed("b");
+		assertThat(keyOfNextJob()).isEqualTo("a");
+		assertThat(keyOfNextJob()).isEqualTo("b");
+		assertThat(sent()).containsExactly(FEW, GENERAL, FEW);
+		keyed("a");
+		keyed("c");
+		assertThat(keyOfNextJob()).isEqualTo("c");
+	}
+
+	@Test
+	void claimOfFewJobsIsRepeatedSoonOnlyForABusyKey() {
+		start(ONE_PER_KEY);
+		keyed("a");
+		assertThat(whileLocked("select workhorse.try_lock_key('q', 'a')", this::claim))
+			.isEqualTo(new SlotClaim(List.of(), LimitedClaims.PAUSE_BETWEEN_CLAIMS));
+		assertThat(claim().untilNext()).isEqualTo(SlotClaim.UNTIL_WOKEN);
+		assertThat(this.database.count("job_run where state = 'running'")).isOne();
+		assertThat(sent()).contains(FEW).doesNotContain(GENERAL);
+	}
+
 	@Test
 	void prefetchTakesNoShortcut() {
 		start(ONE_PER_KEY);
@@ -166,6 +236,11 @@ class LimitedClaimShortcutsIntegrationTests extends AbstractPartsTests {
 		return this.claimer.claimForFreeSlots(SLOTS);
 	}
 
+	private String keyOfNextJob() {
+		this.claimer.onJobReady();
+		return this.claimer.claimForFreeSlots(1).jobs().get(0).limitedConcurrencyKey();
+	}
+
 	private void claimAndEndOneJob() {
 		assertThat(claim().jobs()).hasSize(1);
 		execute("delete from workhorse.job_run where state = 'running'");
@@ -177,6 +252,9 @@ class LimitedClaimShortcutsIntegrationTests extends AbstractPartsTests {
 		for (String sql : this.counter.sql()) {
 			if (sql.contains("lock_jobs_in_turns")) {
 				kinds.add(GENERAL);
+			}
+			else if (sql.contains("lock_few_jobs")) {
+				kinds.add(FEW);
 			}
 			else {
 				kinds.add((sql.startsWith("select true as found")) ? PRE_CHECK : sql);

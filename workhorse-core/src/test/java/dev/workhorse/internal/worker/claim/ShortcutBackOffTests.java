@@ -1,6 +1,8 @@
 package dev.workhorse.internal.worker.claim;
 
-import java.util.stream.IntStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 import org.junit.jupiter.api.Test;
 
@@ -15,25 +17,28 @@ class ShortcutBackOffTests {
 
 	@Test
 	void suspensionDoublesFromTheSecondFailureUpToItsBound() {
-		assertThat(IntStream.range(0, 9).map((i) -> suspensionAfterAFailure())).containsExactly(0, 1, 2, 4, 8, 16, 32,
-				64, 64);
+		assertThat(attemptsAmong(200, Optional.empty())).containsExactly(0, 1, 2, 4, 8, 16, 32, 64, 128, 192);
 	}
 
 	@Test
 	void successResetsTheSuspension() {
-		IntStream.range(0, 5).forEach((i) -> suspensionAfterAFailure());
-		this.backOff.onSuccess();
-		assertThat(suspensionAfterAFailure()).isZero();
+		attemptsAmong(8, Optional.empty());
+		assertThat(attemptsAmong(2, Optional.of(SlotClaim.NOTHING))).containsExactly(0, 1);
+		assertThat(attemptsAmong(5, Optional.empty())).containsExactly(0, 1, 2, 4);
 	}
 
-	private int suspensionAfterAFailure() {
-		this.backOff.onFailure();
-		int claims = 0;
-		while (this.backOff.isSuspended()) {
+	/** Make claims that take jobs, and return which of them tried the shortcut. */
+	private List<Integer> attemptsAmong(int claims, Optional<SlotClaim> result) {
+		List<Integer> attempts = new ArrayList<>();
+		for (int i = 0; i < claims; i++) {
+			int claim = i;
+			this.backOff.attempt(() -> {
+				attempts.add(claim);
+				return result;
+			});
 			this.backOff.onJobsClaimed();
-			claims++;
 		}
-		return claims;
+		return attempts;
 	}
 
 }
