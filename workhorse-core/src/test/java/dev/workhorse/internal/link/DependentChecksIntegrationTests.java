@@ -55,6 +55,22 @@ class DependentChecksIntegrationTests extends AbstractStoreTests {
 		assertThat(state(waiter)).isEqualTo(JobState.WAITING);
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void checkStoresTheSameProgressWithAndWithoutAnUnsuccessfulPrerequisite(boolean failed) {
+		UUID first = enqueueAndRun((failed) ? "call" : "work");
+		UUID done = enqueueAndRun("work");
+		UUID firstLive = enqueue("work", LATER);
+		UUID lastLive = enqueue("work", LATER);
+		enqueue("work", NOW.afterEnd(first, firstLive, lastLive, done));
+		assertThat(check(10)).containsExactly("watching");
+		assertThat(database.jdbc().queryForMap("select checked, watched_id from workhorse.job_waiter"))
+			.containsEntry("checked", 1)
+			.containsEntry("watched_id", lastLive);
+		assertThat(database.jdbc().queryForList("select ended from workhorse.job_link order by place", String.class))
+			.containsExactly((failed) ? "failed" : null, null, null, null);
+	}
+
 	@Test
 	void watchingAReadyJobWakesItsQueueOnce() {
 		UUID ready = enqueue("work", NOW);
