@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * {@code while-unfinished}
  * @param jobId the job that holds it
  * @param expiresAt when it is free again, {@code null} for as long as its job is stored
- * or, in the mode {@code while-unfinished}, until the job ends
+ * or, in the mode {@code while-unfinished}, while the job is unfinished
  */
 public record LiveKey(@Nullable String scope, @Nullable String preview, String digest, String mode, UUID jobId,
 		@Nullable Instant expiresAt) {

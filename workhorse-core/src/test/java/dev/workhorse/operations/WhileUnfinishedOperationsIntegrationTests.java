@@ -192,6 +192,16 @@ class WhileUnfinishedOperationsIntegrationTests {
 	}
 
 	@Test
+	void jobShowsThatItsKeyExpiredAtItsEndUntilItIsRetried() {
+		UUID first = request().jobId();
+		StoredState.FAILED.bringAbout(database.jdbc(), first);
+		JobDetails failed = this.jobs.find(first).orElseThrow();
+		assertThat(failed.key().expiresAt()).isNotNull().isEqualTo(failed.finishedAt());
+		recover("retry", first);
+		assertThat(this.jobs.find(first).orElseThrow().key().expiresAt()).isNull();
+	}
+
+	@Test
 	void listPagesThroughKeysOfBothLifetimes() {
 		List<UUID> expected = new ArrayList<>();
 		for (int i = 0; i < 3; i++) {

@@ -160,9 +160,18 @@ public final class KeyQueries {
 	}
 
 	static LiveKey liveKey(ResultSet row, int index) throws SQLException {
+		return readKey(row, null);
+	}
+
+	/**
+	 * Read the key columns of a job's row.
+	 * @param finishedAt when the job ended, which is when a key of the mode
+	 * {@code while-unfinished} expired
+	 */
+	static LiveKey readKey(ResultSet row, @Nullable Instant finishedAt) throws SQLException {
 		String mode = row.getString("key_mode");
 		Instant expiry = (!StoredKeyModes.WHILE_UNFINISHED.equals(mode))
-				? SqlValues.instantOrNull(row, "key_expires_at") : null;
+				? SqlValues.instantOrNull(row, "key_expires_at") : finishedAt;
 		return new LiveKey(row.getString("key_scope"), row.getString("key_preview"),
 				KeyDigest.text(row.getBytes("key_hash")), mode, row.getObject("id", UUID.class), expiry);
 	}
