@@ -181,6 +181,25 @@ class WhileUnfinishedIntegrationTests {
 	}
 
 	@Test
+	void repeatAfterTheEndOfAPrerequisiteIsAConflictUnlessTheJobsAreAGroup() {
+		EnqueueOptions.Schedulable mail = EnqueueOptions.whileUnfinished(database.unique("mail"));
+		UUID first = request("a").jobId();
+		this.queue.enqueue("mail", "a", mail.after(first));
+		EnqueueRequest callback = new EnqueueRequest("zip", null,
+				EnqueueOptions.whileUnfinished(database.unique("zip")));
+		List<EnqueueRequest> members = List.of(export("a", this.options));
+		UUID group = workflows().enqueueGroup(callback, members).jobId();
+		StoredState.SUCCEEDED.bringAbout(database.jdbc(), first);
+		assertThat(workflows().enqueueGroup(callback, members))
+			.isEqualTo(new EnqueueResult(group, EnqueueOutcome.REPLAYED));
+		EnqueueResult second = request("a");
+		assertThat(second.isAccepted()).isTrue();
+		assertThatExceptionOfType(EnqueueIdempotencyConflictException.class)
+			.isThrownBy(() -> this.queue.enqueue("mail", "a", mail.after(second.jobId())))
+			.satisfies((ex) -> assertThat(ex.fields()).containsExactly("after"));
+	}
+
+	@Test
 	void jobCannotWaitForTheDeadLetterThatItWouldReplace() {
 		UUID dead = request("a").jobId();
 		StoredState.FAILED.bringAbout(database.jdbc(), dead);
@@ -288,6 +307,21 @@ class WhileUnfinishedIntegrationTests {
 			assertThat(CompletableFuture.supplyAsync(() -> request("a")).join().jobId()).isEqualTo(first);
 		});
 		assertThat(request("a").isAccepted()).isTrue();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void transactionSeesTheEndUnlessItsSnapshotIsOlder(boolean repeatableRead) {
+		UUID first = request("a").jobId();
+		database.transaction().executeWithoutResult((status) -> {
+			if (repeatableRead) {
+				database.jdbc().execute("set transaction isolation level repeatable read");
+			}
+			assertThat(request("a").jobId()).isEqualTo(first);
+			CompletableFuture.runAsync(() -> StoredState.SUCCEEDED.bringAbout(database.jdbc(), first)).join();
+			assertThat(request("a").outcome())
+				.isEqualTo((repeatableRead) ? EnqueueOutcome.REPLAYED : EnqueueOutcome.ACCEPTED);
+		});
 	}
 
 	private UUID memberOfNewGroup() {
