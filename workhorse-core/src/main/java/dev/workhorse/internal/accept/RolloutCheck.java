@@ -33,7 +33,7 @@ final class RolloutCheck {
 			.queryOne(FIND_OLDER_NODE, new MapSqlParameterSource(),
 					(row, index) -> Optional.ofNullable(row.getString("old_node")));
 		if (oldNode.isPresent()) {
-			throw new IllegalStateException("Cannot hold a key while its job is unfinished as long as a node of an "
+			throw new OlderNodeException("Cannot hold a key while its job is unfinished as long as a node of an "
 					+ "older version is live, because that node treats the key as free; upgrade or stop "
 					+ oldNode.get());
 		}

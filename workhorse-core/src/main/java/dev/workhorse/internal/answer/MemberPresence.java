@@ -43,8 +43,9 @@ enum MemberPresence {
 	 * Determine whether one member of a class is required, nullable or has a default.
 	 * @param empty the instance that the codec reads from an empty JSON object,
 	 * {@code null} if that fails
+	 * @param requiresChoices whether an enum or a {@code Boolean} is required by default
 	 */
-	static MemberPresence of(Class<?> owner, PayloadMember member, @Nullable Object empty) {
+	static MemberPresence of(Class<?> owner, PayloadMember member, @Nullable Object empty, boolean requiresChoices) {
 		if (member.isRequired()) {
 			return REQUIRED;
 		}
@@ -55,23 +56,24 @@ enum MemberPresence {
 		}
 		Field field = ReflectionUtils.findField(owner, member.fieldName());
 		if (field == null) {
-			return (isPrimitiveEnumOrBoolean(ResolvableType.forType(member.type()).toClass())) ? REQUIRED : UNSPECIFIED;
+			Class<?> type = ResolvableType.forType(member.type()).toClass();
+			return (isRequiredByDefault(type, requiresChoices)) ? REQUIRED : UNSPECIFIED;
 		}
 		if (!isAnnotated(field, "NotNull", "NotBlank", "NotEmpty", "NonNull", "Nonnull")) {
 			if (field.getType().getName().startsWith(Optional.class.getName()) || isAnnotated(field, "Nullable")) {
 				return NULLABLE;
 			}
-			if (!isPrimitiveEnumOrBoolean(field.getType()) && !isNullMarked(field.getDeclaringClass())) {
+			if (!isRequiredByDefault(field.getType(), requiresChoices) && !isNullMarked(field.getDeclaringClass())) {
 				return UNSPECIFIED;
 			}
 		}
 		return (empty != null && hasInitialValue(field, empty)) ? DEFAULTED : REQUIRED;
 	}
 
-	// Members of these types (primitives, enums and Boolean) are required by default,
-	// because a handler would mistake a missing value for a real one, such as false or 0.
-	private static boolean isPrimitiveEnumOrBoolean(Class<?> type) {
-		return type.isPrimitive() || type.isEnum() || type == Boolean.class;
+	// A handler would mistake a missing value of these types for a real one, such as
+	// false or 0.
+	private static boolean isRequiredByDefault(Class<?> type, boolean requiresChoices) {
+		return type.isPrimitive() || (requiresChoices && (type.isEnum() || type == Boolean.class));
 	}
 
 	private static boolean hasInitialValue(Field field, Object empty) {

@@ -47,9 +47,12 @@ final class TypeSchemas {
 
 	private final ScalarSchemas scalars;
 
-	TypeSchemas(PayloadCodec codec) {
+	private final boolean requiresChoices;
+
+	TypeSchemas(PayloadCodec codec, boolean requiresChoices) {
 		this.codec = codec;
 		this.scalars = new ScalarSchemas(codec);
+		this.requiresChoices = requiresChoices;
 	}
 
 	/**
@@ -155,7 +158,7 @@ final class TypeSchemas {
 		Object empty = deserializeEmptyObject(type);
 		Set<MemberPresence> presences = EnumSet.noneOf(MemberPresence.class);
 		for (PayloadMember member : inDeclaredOrder(type.toClass(), members)) {
-			MemberPresence presence = MemberPresence.of(type.toClass(), member, empty);
+			MemberPresence presence = MemberPresence.of(type.toClass(), member, empty, this.requiresChoices);
 			ObjectNode property = memberSchema(member, depth);
 			properties.set(member.name(), property);
 			presences.add(presence);

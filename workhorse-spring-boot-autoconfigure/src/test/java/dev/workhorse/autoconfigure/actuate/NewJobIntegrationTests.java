@@ -25,6 +25,7 @@ import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.autoconfigure.actuate.StartableShop.Capture;
 import dev.workhorse.autoconfigure.actuate.StartableShop.Export;
 import dev.workhorse.autoconfigure.actuate.StartableShop.Mail;
+import dev.workhorse.autoconfigure.actuate.StartableShop.Print;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
@@ -172,6 +173,36 @@ class NewJobIntegrationTests {
 		await(copy, JobState.SUCCEEDED);
 		assertThat(start("export", "copyOf", owner).job("repeated")).isEqualTo(copy);
 		start("export", "requestId", "next", "copyOf", copy).job("created");
+	}
+
+	@Test
+	void keyThatIsHeldWhileUnfinishedIsRefusedUntilTheOlderNodeHasStopped() {
+		jdbc.update("""
+				insert into workhorse.worker (
+				  id, name, queues, types, max_attempts, cancelled_retention_ms, slots, started_at, alive_until,
+				  reports_returns, version
+				)
+				values (
+				  gen_random_uuid(), 'old-node', '{}', '{}', '{}', '{}', 1, now(), workhorse.clock() + '1 hour',
+				  true, '0.6.0'
+				)
+				""");
+		try {
+			assertThat(start("export", "payload", Map.of("customer", "alan")).refusal())
+				.contains("a node of an older version is live", "upgrade or stop old-node");
+		}
+		finally {
+			jdbc.update("delete from workhorse.worker where name = 'old-node'");
+		}
+		await(start("export", "payload", Map.of("customer", "alan")).job("created"), JobState.SUCCEEDED);
+	}
+
+	@Test
+	void copyKeepsAnEnumAndABooleanThatTheApplicationLeftNull() {
+		JobDetails original = await(queue.enqueue("print", new Print(1, null, null)), JobState.SUCCEEDED);
+		UUID copy = start("print", "copyOf", original.id()).job("created");
+		assertThat(await(copy, JobState.SUCCEEDED).payload()).isEqualTo(original.payload());
+		assertThat(get("/print").body()).contains("\"required\":[\"copies\"]");
 	}
 
 	@Test

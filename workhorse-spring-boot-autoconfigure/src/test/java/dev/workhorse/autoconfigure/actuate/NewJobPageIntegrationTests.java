@@ -142,7 +142,8 @@ class NewJobPageIntegrationTests {
 	void deadLetterIsCopiedWithACorrectedPayloadAndDismissed() throws Exception {
 		UUID letter = deadLetter(9007199254740995L);
 		copy(letter);
-		this.browser.awaitText("The failed job will be dismissed");
+		assertThat(this.browser.awaitText("The failed job will be dismissed"))
+			.contains("without a parent, prerequisites or dependents");
 		inspect("copy-dead-letter");
 		type("amount", "19.90");
 		confirm("Start the copy");

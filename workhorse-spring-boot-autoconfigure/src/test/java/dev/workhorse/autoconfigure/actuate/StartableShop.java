@@ -1,6 +1,7 @@
 package dev.workhorse.autoconfigure.actuate;
 
 import java.math.BigDecimal;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -18,6 +19,7 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.testsupport.Polling;
 import jakarta.validation.constraints.Email;
 import jakarta.validation.constraints.NotNull;
+import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
@@ -35,7 +37,7 @@ import org.springframework.util.Assert;
 class StartableShop {
 
 	static final String TYPES = "management.endpoint.workhorse.startable-types="
-			+ "mail.send,invoice.capture,reindex,export,backfill,elsewhere,misspelled";
+			+ "mail.send,invoice.capture,reindex,export,backfill,print,elsewhere,misspelled";
 
 	/**
 	 * Masks card numbers, and error messages that mention a secret.
@@ -86,6 +88,10 @@ class StartableShop {
 		void export(Export export) {
 		}
 
+		@JobHandler("print")
+		void print(Print print) {
+		}
+
 		@JobHandler("payment")
 		void pay(String account) {
 		}
@@ -108,6 +114,13 @@ class StartableShop {
 
 	@JobType(value = "export", keyWhileUnfinished = true)
 	record Export(@JobKey String customer) {
+	}
+
+	/**
+	 * Like most payloads, this one does not declare whether its members may be null.
+	 */
+	@NullUnmarked
+	record Print(int copies, DayOfWeek day, Boolean duplex) {
 	}
 
 	@JobType("invoice.capture")

@@ -16,6 +16,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueResult;
 import dev.workhorse.Idempotency;
 import dev.workhorse.Queue;
+import dev.workhorse.internal.accept.OlderNodeException;
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.key.KeySpace;
 import dev.workhorse.internal.operations.control.KeyControl;
@@ -110,6 +111,9 @@ public final class JobStarts {
 		}
 		catch (EnqueueKeyBusyException ex) {
 			return new StartResult(Outcome.KEY_BUSY, null);
+		}
+		catch (OlderNodeException ex) {
+			throw new StartRefusedException(ex);
 		}
 		catch (DataAccessException ex) {
 			if (Session.isLockTimeout(ex)) {

@@ -17,6 +17,7 @@ import dev.workhorse.autoconfigure.internal.endpoint.route.TypedJson;
 import dev.workhorse.autoconfigure.internal.endpoint.route.ValueMasker;
 import dev.workhorse.internal.operations.start.InvalidPayloadException;
 import dev.workhorse.internal.operations.start.JobStarts;
+import dev.workhorse.internal.operations.start.StartRefusedException;
 import dev.workhorse.internal.operations.start.StartRequest;
 import dev.workhorse.internal.operations.start.StartResult;
 import dev.workhorse.operations.JobDetails;
@@ -88,6 +89,9 @@ public final class NewJobRoutes {
 		}
 		catch (InvalidPayloadException ex) {
 			throw refusal(ex, request.masker());
+		}
+		catch (StartRefusedException ex) {
+			throw refusal(Objects.toString(ex.getMessage()));
 		}
 	}
 
