@@ -48,6 +48,10 @@ final class ActivityReader {
 		}
 	}
 
+	/**
+	 * Build the result from the counts that were added.
+	 * @param from the start of the first minute
+	 */
 	JobActivity since(Instant from) {
 		Map<String, Minutes> byQueue = new TreeMap<>();
 		this.seriesByQueue.forEach((queue, series) -> byQueue.put(queue, series.minutes()));

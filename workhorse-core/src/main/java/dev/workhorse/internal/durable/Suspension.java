@@ -4,7 +4,8 @@ import dev.workhorse.PrintableText;
 import dev.workhorse.handler.SuspendExecution;
 
 /**
- * Thrown through a handler to suspend its attempt, because a step has to wait.
+ * Thrown by a step that has to wait, such as a sleep. It propagates out of the handler,
+ * and the worker then suspends the job.
  */
 public final class Suspension extends SuspendExecution {
 

@@ -34,6 +34,10 @@ public final class BoundedJson extends Writer {
 		this.remainingCharacters = (long) maxBytes + OVERFLOW_MARGIN_CHARACTERS;
 	}
 
+	/**
+	 * Serialize a value, and throw as soon as its JSON is far over the size limit.
+	 * @param field the name of the value in error messages
+	 */
 	public static String of(PayloadCodec codec, String field, @Nullable Object value, int maxBytes) {
 		BoundedJson json = new BoundedJson(maxBytes);
 		try {

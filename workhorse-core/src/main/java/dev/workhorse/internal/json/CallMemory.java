@@ -38,12 +38,19 @@ public final class CallMemory {
 
 	private final int budgetCharacters;
 
+	/**
+	 * How long one call may stay over the memory budget before it counts as stalled.
+	 * Smaller calls in a transaction then stop waiting for it, and exceed the budget too.
+	 */
 	private final Duration waitBeforeOverdraft;
 
 	private final Duration maxWait;
 
 	private long reservedCharacters;
 
+	/**
+	 * The one API call that is currently allowed to exceed the memory budget by any size.
+	 */
 	private @Nullable Call callOverBudget;
 
 	private long overBudgetSinceNanos;
@@ -150,6 +157,9 @@ public final class CallMemory {
 		}
 	}
 
+	/**
+	 * Counts the characters of JSON that one API call has written and reserved.
+	 */
 	private final class Call {
 
 		private long written;

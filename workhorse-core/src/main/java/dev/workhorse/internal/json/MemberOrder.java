@@ -23,6 +23,10 @@ public final class MemberOrder {
 	private MemberOrder() {
 	}
 
+	/**
+	 * Whether a handler that receives a value of this type could observe the order of its
+	 * JSON members.
+	 */
 	public static boolean isVisibleIn(Type type) {
 		return ORDER_VISIBLE_BY_TYPE.computeIfAbsent(type,
 				(key) -> showsOrder(ResolvableType.forType(key), new HashSet<>()));

@@ -54,8 +54,8 @@ public final class EnumAndLocaleCorrector {
 	}
 
 	/**
-	 * Parse a tag such as {@code zh-Hant-TW}, whose second part Jackson 2 reads as a
-	 * country.
+	 * Parse a language tag such as {@code zh-Hant-TW}, whose second part Jackson 2 reads
+	 * as a country.
 	 */
 	@Nullable Object parseLocaleWrittenByJackson3(String text, @Nullable Object read) {
 		if (!text.contains("-")) {
@@ -67,8 +67,8 @@ public final class EnumAndLocaleCorrector {
 	}
 
 	/**
-	 * Parse a form such as {@code zh_TW_#Hant}, whose script Jackson 3 reads as a
-	 * variant.
+	 * Parse a locale such as {@code zh_TW_#Hant}, whose writing system ({@code Hant})
+	 * Jackson 3 mistakes for the locale's variant.
 	 */
 	public @Nullable Object parseLocaleWrittenByJackson2(String text, @Nullable Object read) {
 		Matcher parts = EXTENDED_LOCALE.matcher(text);

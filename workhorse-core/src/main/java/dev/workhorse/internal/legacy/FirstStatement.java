@@ -50,6 +50,9 @@ public final class FirstStatement implements ConnectionHandle {
 
 	private State state = State.NONE_YET;
 
+	/**
+	 * Start watching the statements that run on the connection of a transaction.
+	 */
 	public FirstStatement(ConnectionHolder holder) {
 		this.holder = holder;
 		// Do not watch a connection that is in use, because its current user would bypass
@@ -160,6 +163,10 @@ public final class FirstStatement implements ConnectionHandle {
 		}
 	}
 
+	/**
+	 * Whether the transaction has run no statement yet, has run exactly one and that one
+	 * failed, or may have run others or succeeded with one.
+	 */
 	private enum State {
 
 		NONE_YET, FAILED_ALONE, NOT_ALONE

@@ -40,6 +40,10 @@ public final class OffsetTimes {
 		return !findTimes(stored, true).isEmpty() && findTimes(request, false).containsAll(findTimes(stored, false));
 	}
 
+	/**
+	 * Return the times in JSON text: those in UTC if {@code utc} is true, otherwise those
+	 * with another offset.
+	 */
 	private static Set<String> findTimes(String json, boolean utc) {
 		return TIME.matcher(json)
 			.results()

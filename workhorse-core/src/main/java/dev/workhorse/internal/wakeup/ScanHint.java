@@ -34,8 +34,8 @@ public record ScanHint(Duration age, List<UUID> predecessors, boolean urgent) {
 	public static final ScanHint WHOLE_QUEUE = new ScanHint(ANY_AGE, List.of(), true);
 
 	/**
-	 * Names no particular place to look, because the next claim reads the jobs in
-	 * question anyway.
+	 * Tells the receiver to claim at once, without looking further back in the queue than
+	 * usual. Use it for jobs that an ordinary claim finds anyway.
 	 */
 	public static final ScanHint DEFAULT_SCAN = new ScanHint(Duration.ZERO, List.of(), true);
 
@@ -45,6 +45,10 @@ public record ScanHint(Duration age, List<UUID> predecessors, boolean urgent) {
 	 */
 	private static final int MAX_PREDECESSORS = 50;
 
+	/**
+	 * Return a non-urgent hint to look for new jobs that have been due for at most the
+	 * given time.
+	 */
 	public static ScanHint ofNewJobs(Duration age) {
 		return new ScanHint(age, List.of(), false);
 	}
@@ -65,6 +69,10 @@ public record ScanHint(Duration age, List<UUID> predecessors, boolean urgent) {
 				List.copyOf(all.subList(excess, all.size())), this.urgent || later.urgent);
 	}
 
+	/**
+	 * Return a copy for jobs that have been due longer by the given time, up to {@link
+	 * #ANY_AGE}.
+	 */
 	public ScanHint agedBy(Duration time) {
 		return new ScanHint(Collections.min(List.of(this.age.plus(time), ANY_AGE)), this.predecessors, this.urgent);
 	}

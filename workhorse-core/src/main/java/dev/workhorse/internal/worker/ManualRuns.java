@@ -58,7 +58,7 @@ public final class ManualRuns {
 
 	private Optional<Attempt> pollAndRun(@Nullable UUID jobId) {
 		// First store whatever an earlier call could not store because the database was
-		// down: a job's result, and the outcome of its side-effect step.
+		// down: a job's result, and the result of its job.effect step.
 		runUntilIdle(this.loops.recorder());
 		// Dispatch events before making due jobs ready, because a job may be waiting for
 		// one of those events.
@@ -70,9 +70,9 @@ public final class ManualRuns {
 			Attempt attempt = runHandler(claimed, jobId != null);
 			this.pauses.storeBreakerOpening(attempt.queue());
 			runUntilIdle(this.loops.recorder());
-			// Run the job again if its transaction had to roll back so that a side-effect
-			// step can be stored, or if a simulated crash kept its result from being
-			// committed.
+			// Run the job again if its transaction had to roll back so that the result of
+			// job.effect can be stored, or if a simulated crash kept its result from
+			// being committed.
 			boolean unfinished = this.loops.leases().recoverCrashed() || attempt.steps().effects().mustRerun();
 			return (unfinished) ? pollAndRun(jobId).orElse(attempt) : attempt;
 		});
@@ -90,6 +90,11 @@ public final class ManualRuns {
 			.map((job) -> this.runner.accept(job.queue(), List.of(job)).get(0));
 	}
 
+	/**
+	 * Run the handler of an attempt on this thread.
+	 * @param named whether the caller asked for this very job, so that no other job may
+	 * join its batch
+	 */
 	private Attempt runHandler(Attempt attempt, boolean named) {
 		if (attempt.definition().batching() == null) {
 			this.runner.run(attempt);

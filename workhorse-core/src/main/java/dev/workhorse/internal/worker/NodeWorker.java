@@ -26,6 +26,9 @@ public final class NodeWorker {
 
 	private final Map<String, QueueSlots> slotsByQueue = new HashMap<>();
 
+	/**
+	 * Keeps jobs that may have crashed a node from running at the same time.
+	 */
 	private final CrashQuarantine crashQuarantine = new CrashQuarantine();
 
 	public NodeWorker(WorkerSettings settings, Map<String, HandlerDefinition> handlers,

@@ -31,7 +31,10 @@ public record WorkerSettings(String name, Map<String, QueueSettings> queues, Dur
 	 */
 	private static final int CLAIMED_PAYLOAD_HEAP_DIVISOR = 16;
 
-	/** A payload of up to this many bytes always comes with its claim. */
+	/**
+	 * A payload of up to this many bytes is always read by the statement that claims its
+	 * job, instead of when its attempt begins.
+	 */
 	private static final int ALWAYS_CLAIMED_PAYLOAD_BYTES = 2_048;
 
 	public WorkerSettings {
@@ -49,7 +52,8 @@ public record WorkerSettings(String name, Map<String, QueueSettings> queues, Dur
 	}
 
 	/**
-	 * Work on further queues, with the default settings unless they have their own.
+	 * Return a copy that also processes the given queues. Those that have no settings yet
+	 * get the default settings.
 	 */
 	public WorkerSettings alsoWorkingOn(Collection<String> names) {
 		Map<String, QueueSettings> all = new HashMap<>(this.queues);
@@ -66,9 +70,9 @@ public record WorkerSettings(String name, Map<String, QueueSettings> queues, Dur
 	}
 
 	/**
-	 * The size in bytes of the longest payload that comes with its claim. A longer
-	 * payload is read when its attempt begins, so that waiting jobs take a small part of
-	 * the heap.
+	 * The size in bytes of the longest payload that is read by the statement that claims
+	 * its job. A longer payload is read when its attempt begins, so that waiting jobs
+	 * take a small part of the heap.
 	 */
 	int maxClaimedPayloadBytes() {
 		long jobs = totalConcurrency() + (long) this.queues.size() * QueueDispatcher.MAX_PREFETCHED_JOBS;

@@ -66,6 +66,10 @@ public final class Jackson2Members {
 		}
 	}
 
+	/**
+	 * Whether the class is read from a JSON object whose property names are all known in
+	 * advance.
+	 */
 	public static boolean hasFixedMembers(BeanDeserializerBase bean, BeanDescription description) {
 		ValueInstantiator creators = bean.getValueInstantiator();
 		return (bean instanceof BeanDeserializer || bean instanceof BuilderBasedDeserializer)

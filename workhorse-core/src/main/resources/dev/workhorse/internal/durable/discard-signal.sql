@@ -1,7 +1,7 @@
--- Discards a signal that a person entered and that the handler cannot read, if the attempt still has its lease. The
--- signal's row stays for the job's timeline, but loses its key and gets a name that no wait matches. :message may quote
--- the signal's content, so it is stored apart from :reason, which is always shown to operators without masking of
--- sensitive data.
+-- Discards a signal (an event sent to one job) that a person entered and that the handler cannot read, if the attempt
+-- still has its lease. The signal's row stays for the job's timeline, but loses its key and gets a name that no wait
+-- matches. :message may quote the signal's content, so it is stored apart from :reason, which is always shown to
+-- operators without masking of sensitive data.
 -- Locks: the job_run row, as may_write_step does, and the signal.
 -- Indexes: job_run_pk, event_pk.
 with held as materialized (

@@ -56,8 +56,7 @@ final class AttemptLogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
 	@Override
 	public <T> T aroundAttempt(JobContext job, Map<String, String> traceContext, Callable<T> proceed) throws Exception {
 		// Check before each attempt that this appender is still attached, because Logback
-		// drops all appenders when its
-		// configuration is reloaded.
+		// drops all appenders when its configuration is reloaded.
 		if (!this.root.isAttached(this)) {
 			start();
 			this.root.addAppender(this);

@@ -14,11 +14,14 @@ import dev.workhorse.operations.Audit;
  */
 interface BulkOperation {
 
+	/**
+	 * Return the category of this operation, such as ending or deleting jobs.
+	 */
 	Effect effect();
 
 	/**
-	 * Change the eligible jobs of a slice. The caller has locked them, unless the
-	 * operation {@linkplain Effect#locksRelatives locks its jobs itself}.
+	 * Change the eligible jobs of one transaction (a slice). The caller has locked them,
+	 * unless the operation {@linkplain Effect#locksRelatives locks its jobs itself}.
 	 */
 	Changes apply(Session session, Slice slice);
 
@@ -105,7 +108,7 @@ interface BulkOperation {
 	}
 
 	/**
-	 * The result of applying an action to one slice.
+	 * The result of applying a bulk action to the jobs of one transaction (a slice).
 	 *
 	 * @param applied how many jobs of the slice count as applied, including those changed
 	 * earlier together with a related job, such as their parent

@@ -83,6 +83,15 @@ public final class QueueOverrides {
 		return changed;
 	}
 
+	/**
+	 * The configured limits of a queue, and an operator's override of them.
+	 *
+	 * @param configured the limits from the configuration
+	 * @param isOrdered whether the jobs of each concurrency key run one at a time, in
+	 * order
+	 * @param override the limits that an operator has set
+	 * @param changes the latest overrides and resets, newest first
+	 */
 	private record Tuning(QueueLimits configured, boolean isOrdered, QueueLimits override,
 			List<QueueTuning.Change> changes) implements QueueTuning {
 		static Tuning read(ResultSet row) throws SQLException {
@@ -104,6 +113,13 @@ public final class QueueOverrides {
 		}
 	}
 
+	/**
+	 * One override or reset of a queue's limits by an operator.
+	 *
+	 * @param at the time of the change
+	 * @param audit the actor and the reason
+	 * @param limits the override after the change
+	 */
 	private record StoredChange(Instant at, Audit audit, QueueLimits limits) implements QueueTuning.Change {
 	}
 

@@ -38,6 +38,10 @@ final class CrowdedQueue {
 
 	private OffsetDateTime nextScanFromDueTime = OffsetDateTime.MIN;
 
+	/**
+	 * Whether the scan of older jobs has reached those without a concurrency key, which
+	 * it reads last.
+	 */
 	private boolean cursorIsInKeylessJobs;
 
 	private ClaimCursor cursor = ClaimCursor.START;

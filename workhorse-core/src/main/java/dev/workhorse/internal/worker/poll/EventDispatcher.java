@@ -29,6 +29,10 @@ public final class EventDispatcher extends Loop {
 
 	private static final int MAX_SUBSCRIBERS = 20;
 
+	/**
+	 * The wait of this loop when it has no work. It is long, because a new event wakes
+	 * the loop.
+	 */
 	private static final Duration UNTIL_WOKEN = Duration.ofHours(1);
 
 	private final SchemaJdbc jdbc;

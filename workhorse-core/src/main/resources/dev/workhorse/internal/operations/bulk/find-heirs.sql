@@ -1,8 +1,9 @@
--- Finds the jobs whose data a bulk erasure must also blank, because they descend from a matching job that was removed
--- or replaced.
--- :origin_ids and :marks identify the job_origin rows that matched the erasure's criteria. Returns the jobs to which
--- those rows point (heir_id), except those that the erasure :id already covers. If a row points to an event that has
--- jobs, these jobs are returned instead of the event.
+-- For a bulk erasure, which blanks the data of jobs, finds the descendants of matching jobs that were deleted or
+-- replaced. The data of these descendants must be blanked too.
+-- The table job_origin links such a job (origin_id) to the jobs and events that descend from it (heir_id). The caller
+-- passes the rows that matched the erasure's criteria, as job ids (:origin_ids) and the hashes of their tags (:marks).
+-- Returns the ids of the descendants, except those that the erasure :id already covers. For an event, it returns the
+-- jobs that were created for the event, if there are any.
 -- Locks: none.
 -- Indexes: job_origin_pk, bulk_action_job_pk and those of find-family.sql.
 with recursive

@@ -1,5 +1,5 @@
 -- A condition: the job given.id may have related jobs. It has a parent, a child, a prerequisite or a dependent, or it
--- is the redrive of a dead letter.
+-- was created by redriving (copying) a dead letter.
 coalesce(
   (select coalesce(job.parent_id, job.redrive_of) is not null from workhorse.job where job.id = given.id)
   or (select true from workhorse.job where job.parent_id = given.id limit 1)

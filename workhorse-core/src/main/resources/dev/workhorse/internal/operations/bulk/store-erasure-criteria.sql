@@ -1,7 +1,8 @@
--- Stores the search criteria by which jobs were selected to have their data erased, so that a job that a newer request
--- replaces can be checked against them again. That check runs if the job's count of replacements differs from the copy
--- in bulk_action_job. The statement resets those copies to 0, so that every job that was ever replaced is checked: it
--- may have been replaced after the search, but before its count was copied.
+-- Stores the search criteria of a bulk erasure, which blanks the data of jobs. If a newer request replaces the content
+-- of a selected job, the erasure must check that job against the criteria again.
+-- A replacement is detected by comparing job.replacements with the copy in bulk_action_job. This statement resets the
+-- copies to 0, so that every job that was ever replaced is checked: it may have been replaced after the search, but
+-- before its count was copied.
 -- Locks: the action and the updated bulk_action_job rows.
 -- Indexes: bulk_action_pk, bulk_action_job_pk.
 with replaced as (

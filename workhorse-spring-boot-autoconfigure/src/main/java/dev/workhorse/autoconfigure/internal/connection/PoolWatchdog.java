@@ -48,6 +48,10 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 
 	private static final Logger logger = LoggerFactory.getLogger(PoolWatchdog.class);
 
+	/**
+	 * Whether virtual threads could get stuck in a pool: that takes Java 21 or later, and
+	 * an affected version of HikariCP.
+	 */
 	private static final boolean HIKARI_BUG_POSSIBLE = WorkerConnections.HIKARI_PRESENT
 			&& Runtime.version().feature() >= 21 && isAffectedHikariVersion(hikariVersion());
 

@@ -53,6 +53,10 @@ final class Jackson3Members {
 		return members;
 	}
 
+	/**
+	 * Whether the class is read from a JSON object whose property names are all known in
+	 * advance.
+	 */
 	static boolean hasFixedMembers(BeanDeserializerBase bean, BeanDescription description) {
 		ValueInstantiator creators = bean.getValueInstantiator();
 		return (bean instanceof BeanDeserializer || bean instanceof BuilderBasedDeserializer)
