@@ -28,7 +28,7 @@ public final class BoundedJson extends Writer {
 
 	private long remainingCharacters;
 
-	private @Nullable TransientDataAccessResourceException memoryFailure;
+	private @Nullable TransientDataAccessResourceException memoryReservationFailure;
 
 	private BoundedJson(int maxBytes) {
 		this.remainingCharacters = (long) maxBytes + OVERFLOW_MARGIN_CHARACTERS;
@@ -72,8 +72,8 @@ public final class BoundedJson extends Writer {
 	}
 
 	private void throwIfTooLarge(String field, int maxBytes) {
-		if (this.memoryFailure != null) {
-			throw this.memoryFailure;
+		if (this.memoryReservationFailure != null) {
+			throw this.memoryReservationFailure;
 		}
 		if (this.remainingCharacters < 0) {
 			throw new InvalidRequestException(field, "at most %,d bytes of JSON".formatted(maxBytes),
@@ -102,7 +102,7 @@ public final class BoundedJson extends Writer {
 			CallMemory.add(length);
 		}
 		catch (TransientDataAccessResourceException ex) {
-			this.memoryFailure = ex;
+			this.memoryReservationFailure = ex;
 			throw new IOException("No memory for the JSON", ex);
 		}
 	}

@@ -29,19 +29,19 @@ public final class MemberOrder {
 	 */
 	public static boolean isVisibleIn(Type type) {
 		return ORDER_VISIBLE_BY_TYPE.computeIfAbsent(type,
-				(key) -> showsOrder(ResolvableType.forType(key), new HashSet<>()));
+				(key) -> mayExposeMemberOrder(ResolvableType.forType(key), new HashSet<>()));
 	}
 
-	private static boolean showsOrder(ResolvableType type, Set<Type> visited) {
+	private static boolean mayExposeMemberOrder(ResolvableType type, Set<Type> visited) {
 		Class<?> raw = type.toClass();
 		if (raw.isPrimitive() || raw.isEnum()) {
 			return false;
 		}
 		if (raw.isArray()) {
-			return showsOrder(type.getComponentType(), visited);
+			return mayExposeMemberOrder(type.getComponentType(), visited);
 		}
 		if (raw == List.class || raw == Optional.class) {
-			return showsOrder(type.getGeneric(), visited);
+			return mayExposeMemberOrder(type.getGeneric(), visited);
 		}
 		if (raw == Object.class || Map.class.isAssignableFrom(raw) || Iterable.class.isAssignableFrom(raw)
 				|| type.hasGenerics() || Modifier.isAbstract(raw.getModifiers())) {
@@ -49,7 +49,7 @@ public final class MemberOrder {
 		}
 		return visited.add(raw) && StateField.of(raw)
 			.stream()
-			.anyMatch((state) -> showsOrder(ResolvableType.forField(state.field()), visited));
+			.anyMatch((state) -> mayExposeMemberOrder(ResolvableType.forField(state.field()), visited));
 	}
 
 }

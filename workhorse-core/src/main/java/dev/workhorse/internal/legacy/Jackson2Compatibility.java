@@ -93,8 +93,8 @@ public final class Jackson2Compatibility extends BeanDeserializerModifier {
 	 */
 	public ObjectMapper writingLikeJackson3(ObjectMapper mapper) {
 		SimpleModule writers = new SimpleModule("workhorse-jackson3-writers")
-			.addSerializer(Year.class, writer(Year::getValue))
-			.addSerializer(Locale.class, writer((locale) -> locale.equals(Locale.ROOT) ? "" : locale.toLanguageTag()))
+			.addSerializer(Year.class, serializerWritingAs(Year::getValue))
+			.addSerializer(Locale.class, serializerWritingAs((locale) -> locale.equals(Locale.ROOT) ? "" : locale.toLanguageTag()))
 			.addSerializer(java.sql.Date.class, DateSerializer.instance);
 		if (this.monthsAreNames) {
 			writers.addSerializer(Month.class, new MonthWriter());
@@ -108,7 +108,7 @@ public final class Jackson2Compatibility extends BeanDeserializerModifier {
 		return copy.registerModule(writers);
 	}
 
-	private static <T> JsonSerializer<T> writer(Function<T, Object> form) {
+	private static <T> JsonSerializer<T> serializerWritingAs(Function<T, Object> form) {
 		return new JsonSerializer<>() {
 
 			@Override
@@ -129,7 +129,7 @@ public final class Jackson2Compatibility extends BeanDeserializerModifier {
 
 		@Override
 		public JsonSerializer<Month> createContextual(SerializerProvider context, @Nullable BeanProperty property) {
-			return (writesMonthAsIndex(context.getConfig(), property)) ? writer((month) -> month.getValue() - 1) : this;
+			return (writesMonthAsIndex(context.getConfig(), property)) ? serializerWritingAs((month) -> month.getValue() - 1) : this;
 		}
 
 		@Override

@@ -55,7 +55,7 @@ public final class Jackson2ErasedTypes extends BeanSerializerModifier {
 				? new AsPropertyTypeSerializer(typeId.getTypeIdResolver(), null, TypeIds.storedName(name)) : null;
 	}
 
-	private static boolean isErased(@Nullable BeanProperty property) {
+	private static boolean hasErasedType(@Nullable BeanProperty property) {
 		if (property == null || property.getMember() == null) {
 			return true;
 		}
@@ -94,7 +94,7 @@ public final class Jackson2ErasedTypes extends BeanSerializerModifier {
 		public JsonSerializer<?> createContextual(SerializerProvider context, @Nullable BeanProperty property)
 				throws JsonMappingException {
 			JsonSerializer<?> contextual = this.plain.createContextual(context, property);
-			if (isErased(property) && contextual instanceof BeanSerializerBase bean) {
+			if (hasErasedType(property) && contextual instanceof BeanSerializerBase bean) {
 				return new TypeIdWritingSerializer(bean, this.type,
 						withPrefixedPropertyName(bean, context.findTypeSerializer(this.type)));
 			}

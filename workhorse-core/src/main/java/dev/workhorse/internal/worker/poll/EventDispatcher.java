@@ -23,11 +23,11 @@ public final class EventDispatcher extends Loop {
 
 	/**
 	 * The maximum number of events that one statement turns into jobs. Together with
-	 * {@link #MAX_SUBSCRIBERS}, it limits how many payloads the statement copies.
+	 * {@link #MAX_SUBSCRIBERS_PER_DISPATCH}, it limits how many payloads the statement copies.
 	 */
 	private static final int MAX_EVENTS_PER_STATEMENT = 20;
 
-	private static final int MAX_SUBSCRIBERS = 20;
+	private static final int MAX_SUBSCRIBERS_PER_DISPATCH = 20;
 
 	/**
 	 * The wait of this loop when it has no work. It is long, because a new event wakes
@@ -52,7 +52,7 @@ public final class EventDispatcher extends Loop {
 	@Override
 	protected Duration round() {
 		MapSqlParameterSource values = new MapSqlParameterSource("max_events", MAX_EVENTS_PER_STATEMENT)
-			.addValue("max_subscribers", MAX_SUBSCRIBERS);
+			.addValue("max_subscribers", MAX_SUBSCRIBERS_PER_DISPATCH);
 		return this.jdbc.queryOne(DISPATCH_EVENTS, values, (row, index) -> {
 			SqlValues.texts(row, "queues")
 				.forEach((queue) -> this.wakeUps.jobsReadyForAllNodes(queue, ScanHint.ofNewJobs(Duration.ZERO)));
