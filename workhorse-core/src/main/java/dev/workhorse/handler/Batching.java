@@ -36,7 +36,7 @@ public final class Batching {
 	}
 
 	/**
-	 * Return the handler.
+	 * Return the handler that processes several jobs in one call.
 	 * @return the handler
 	 */
 	public BatchHandler<@Nullable Object> handler() {

@@ -36,6 +36,10 @@ final class Histogram {
 		return histogram;
 	}
 
+	/**
+	 * Encode all bucket counts as one decimal number, with a fixed number of digits for
+	 * each bucket. This is the form that the database stores.
+	 */
 	String toDigitString() {
 		StringBuilder digits = new StringBuilder("0");
 		for (int bucket = this.counts.length - 1; bucket >= 0; bucket--) {

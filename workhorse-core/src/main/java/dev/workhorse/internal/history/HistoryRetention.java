@@ -25,8 +25,14 @@ public final class HistoryRetention {
 	 */
 	public static final Duration HOUR_ROW_RETENTION = Period.RETENTION.plusHours(1);
 
+	/**
+	 * Merges old per-minute rows of job statistics into hourly rows.
+	 */
 	private static final SqlStatement FOLD_MINUTES = SqlStatement.load(HistoryRetention.class, "fold-minutes.sql");
 
+	/**
+	 * Deletes old hourly rows of job statistics.
+	 */
 	private static final SqlStatement REMOVE_HOURS = SqlStatement.load(HistoryRetention.class, "remove-hours.sql");
 
 	private HistoryRetention() {

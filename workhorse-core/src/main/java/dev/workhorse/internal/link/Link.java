@@ -11,7 +11,8 @@ import dev.workhorse.workflow.LinkKind;
  * @param place the position of this link among the dependent's links, from 1 without gaps
  * @param jobId the prerequisite
  * @param kind how the dependent depends on the prerequisite
- * @param own whether the prerequisite is a member that the dependent's group created
+ * @param own whether the prerequisite was created as a member of a job group, and the
+ * dependent is the job that runs after that group
  */
 public record Link(UUID dependentId, int place, UUID jobId, LinkKind kind, boolean own) {
 }

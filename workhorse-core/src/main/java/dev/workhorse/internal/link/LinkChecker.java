@@ -24,8 +24,14 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  */
 public final class LinkChecker {
 
+	/**
+	 * Checks the prerequisites of the dependent jobs that are due for a check.
+	 */
 	private static final SqlStatement CHECK_WAITERS = SqlStatement.load(LinkChecker.class, "check-waiters.sql");
 
+	/**
+	 * Checks the dependent jobs that were waiting for given jobs, which have just ended.
+	 */
 	private static final SqlStatement CHECK_WATCHERS = SqlStatement.load(LinkChecker.class, "check-watchers.sql");
 
 	private static final int MAX_DEPENDENTS_PER_CHECK = 200;
@@ -33,9 +39,9 @@ public final class LinkChecker {
 	/**
 	 * The max number of prerequisite links that one check reads, and of dependents that
 	 * it schedules for a check. It must exceed {@link #MAX_DEPENDENTS_PER_CHECK}.
-	 * Otherwise, if dependents become blocked again, the {@code link_notice} row that
-	 * reports their prerequisite's end could stay first in line and starve all other such
-	 * rows.
+	 * The ends of prerequisites are queued in the table {@code link_notice}. With a lower
+	 * limit, a row whose dependents keep becoming blocked again could stay first in that
+	 * queue and starve the other rows.
 	 */
 	private static final int MAX_LINKS_PER_CHECK = 1_000;
 
@@ -108,6 +114,10 @@ public final class LinkChecker {
 			.tell((listener) -> listener.onDependentDecided(job.id(), job.queue(), job.type(), job.outcome()));
 	}
 
+	/**
+	 * A job that waited for prerequisites, and that a check has unblocked, failed or
+	 * cancelled.
+	 */
 	private record DependentWithOutcome(UUID id, String queue, String type, DependentOutcome outcome) {
 	}
 

@@ -35,6 +35,10 @@ public final class LinkQueries {
 
 	private static final SqlStatement COUNT_LINKS = SqlStatement.load(LinkQueries.class, "count-links.sql");
 
+	/**
+	 * Tells whether a job exists, and whether it is a group's callback (the job that runs
+	 * after all members have ended).
+	 */
 	private static final SqlStatement FIND_LINKED_JOB = SqlStatement.load(LinkQueries.class, "find-linked-job.sql");
 
 	private static final SqlStatement LIST_PREREQUISITES = SqlStatement.load(LinkQueries.class,
@@ -42,6 +46,9 @@ public final class LinkQueries {
 
 	private static final SqlStatement LIST_DEPENDENTS = SqlStatement.load(LinkQueries.class, "list-dependents.sql");
 
+	/**
+	 * Reads the result of a prerequisite or dependent job.
+	 */
 	private static final SqlStatement FIND_LINKED_RESULT = SqlStatement.load(LinkQueries.class,
 			"find-linked-result.sql");
 
@@ -144,6 +151,9 @@ public final class LinkQueries {
 	private record LinkedJobAtPosition(Object position, LinkedJob job) {
 	}
 
+	/**
+	 * One entry in the list of a job's prerequisites or dependents.
+	 */
 	private record ListedLink(UUID jobId, LinkKind kind, @Nullable String type, @Nullable JobState state,
 			@Nullable String error, Function<Class<?>, @Nullable Object> reader) implements LinkedJob {
 

@@ -22,7 +22,8 @@ public final class PrerequisiteWatcher extends Loop {
 
 	/**
 	 * How long to wait before waking the loop that makes due jobs ready, so that it can
-	 * process the {@code link_notice} rows of many ended jobs at once.
+	 * handle many ended prerequisites at once. Each has left a row in the table {@code
+	 * link_notice}.
 	 */
 	private static final Duration NOTICE_DELAY = Duration.ofMillis(200);
 
@@ -40,6 +41,10 @@ public final class PrerequisiteWatcher extends Loop {
 		this.wakeUps = wakeUps;
 	}
 
+	/**
+	 * Note that a job has ended for which dependent jobs may be waiting, so that they are
+	 * checked soon.
+	 */
 	public void onWatchedEnd(UUID jobId) {
 		boolean queued = this.ended.offer(jobId);
 		this.wakeUps.wakePromoterAfter((queued) ? NOTICE_DELAY : Duration.ZERO);

@@ -23,10 +23,17 @@ public final class Listeners {
 		this.listeners = List.copyOf(listeners);
 	}
 
+	/**
+	 * Notify the listeners that this node has recovered a job of the given type whose
+	 * lease had expired.
+	 */
 	public void tellAttemptLost(String type) {
 		tellAttemptFailure((listener) -> listener.onAttemptLost(type));
 	}
 
+	/**
+	 * Notify only those listeners that implement {@link AttemptFailureListener}.
+	 */
 	public void tellAttemptFailure(Consumer<AttemptFailureListener> event) {
 		tell((listener) -> {
 			if (listener instanceof AttemptFailureListener interested) {

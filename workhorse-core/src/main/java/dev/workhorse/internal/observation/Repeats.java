@@ -43,6 +43,9 @@ public final class Repeats {
 		return 0;
 	}
 
+	/**
+	 * When a message was last logged in full, and how often it has occurred again since.
+	 */
 	private record Repeat(long since, int times) {
 
 	}

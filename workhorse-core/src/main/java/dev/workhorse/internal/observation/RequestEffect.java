@@ -1,7 +1,8 @@
 package dev.workhorse.internal.observation;
 
 /**
- * Groups the outcomes of requests for charts.
+ * Reduces the many outcomes of enqueue requests to the three categories that statistics
+ * and charts show.
  */
 public enum RequestEffect {
 

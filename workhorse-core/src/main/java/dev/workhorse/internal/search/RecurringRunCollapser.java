@@ -25,12 +25,19 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  */
 final class RecurringRunCollapser {
 
+	/**
+	 * Finds the runs of recurring jobs that can be collapsed into one row of search
+	 * results.
+	 */
 	private static final SqlStatement FIND_FOLDS = SqlStatement.load(RecurringRunCollapser.class, "find-folds.sql");
 
 	private static final int MAX_COLLAPSED_ROWS = 200;
 
 	private final CallerTransaction transaction;
 
+	/**
+	 * Finds the jobs that match a search, using a cheap pre-filter if few do.
+	 */
 	private final JobSkimmer skimmer;
 
 	RecurringRunCollapser(CallerTransaction transaction, JobScanner scanner) {

@@ -35,10 +35,11 @@ final class StateCounter {
 	private static final SqlStatement GROUP_BY_STATE = SqlStatement.load(StateCounter.class, "group-by-state.sql");
 
 	/**
-	 * For each list of jobs (pool) that {@code group-by-state.sql} reads, the counts that
-	 * are inexact if that list is cut off. {@code retrying} also depends on {@code ready}
-	 * and {@code running}, because a postponed job that is due again is retrying, but is
-	 * not in the pool {@code may-retry}.
+	 * Maps the name of each index scan in {@code group-by-state.sql} to the states whose
+	 * counts may be too low if that scan stops at its row limit. The scans of ready and
+	 * running jobs also affect the count of retrying jobs: a postponed job that is due
+	 * again counts as retrying, but the scan for retrying jobs ({@code may-retry}) misses
+	 * it.
 	 */
 	private static final Map<String, Set<String>> STATES_BY_INDEX_SCAN = Map.of("ready", Set.of("ready", "retrying"),
 			"running", Set.of("running", "ahead", "retrying"), "later", Set.of("scheduled", "waiting"), "behind",
@@ -140,6 +141,11 @@ final class StateCounter {
 		return new StateCounts(jobs, capped);
 	}
 
+	/**
+	 * A row of {@code group-by-state.sql}: how many of the jobs that were read from one
+	 * source ({@code pool}), such as an index, have one state ({@code label}). The ids
+	 * are filled in only on request.
+	 */
 	private record StateGroup(String pool, String label, long jobs, List<UUID> ids) {
 
 		static StateGroup read(ResultSet row, int index) throws SQLException {

@@ -9,7 +9,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * The service interface through which the optional module {@code workhorse-citus}
- * supports distributed schemas.
+ * supports job stores in schemas that the PostgreSQL extension Citus distributes.
  */
 public interface DistributedSchemas {
 
@@ -21,8 +21,9 @@ public interface DistributedSchemas {
 		.findFirst();
 
 	/**
-	 * Create the {@link StatementForm} for one store. The store need not be distributed
-	 * or exist yet.
+	 * Create the {@link StatementForm} that decides whether one job store's statements
+	 * are sent as plain SQL or as function calls on Citus. The store need not be
+	 * distributed or exist yet.
 	 */
 	StatementForm formFor(String schema);
 

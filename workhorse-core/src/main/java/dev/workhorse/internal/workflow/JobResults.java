@@ -76,6 +76,10 @@ public final class JobResults {
 		this.listeners.tell((listener) -> listener.onAwaitEnd(jobId, waited, ended));
 	}
 
+	/**
+	 * Read how a job, or its latest replacement, has ended. Returns {@code null} if it
+	 * has not ended yet.
+	 */
 	private @Nullable EndedJob readNow(UUID jobId) {
 		EndedJob job = find(jobId);
 		while (job != null && job.newerId() != null) {

@@ -42,6 +42,9 @@ public final class PostgresWorkflows implements Workflows {
 
 	private final GroupServices groups;
 
+	/**
+	 * Lists the workflows (sets of jobs that wait for each other) that are in progress.
+	 */
 	private final OpenWorkflows openWorkflows;
 
 	private final WorkflowGraphs graphs;

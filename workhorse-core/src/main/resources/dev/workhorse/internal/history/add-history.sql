@@ -1,5 +1,6 @@
 -- Adds a node's statistics per job type to the totals of one minute. The node collected them :age_ms ago, just after a
--- minute had ended, so they belong to the minute that was current 30 seconds before they were taken.
+-- minute had ended, so they belong to that ended minute. The statement finds it by going back 30 seconds from the time
+-- of collection.
 -- Also records the duration of the longest handler call of each job type.
 -- Locks: the rows of that minute, then the longest runs, each in index order.
 -- Indexes: type_history_pk, longest_run_pk.

@@ -1,5 +1,6 @@
--- Sums the job statistics of a period in two ways: per minute or hour (step_no), in rows with a null type, and then per
--- job type. If :max_rows cuts the list of types short, those with the most failures and then the most jobs are kept.
+-- Sums the job statistics of a period in two ways. First comes one row for each minute or hour, numbered by step_no,
+-- with a null type. Then comes one row for each job type, which covers the whole period. If :max_rows cuts the list of
+-- types short, those with the most failures and then the most jobs are kept.
 -- Locks: none.
 -- Index: type_history_pk.
 select

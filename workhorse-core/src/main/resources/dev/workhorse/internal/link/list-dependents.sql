@@ -1,6 +1,6 @@
 -- Lists a page of the dependents of a job, in the order of their ids. Includes the dependents of earlier jobs whose
--- work this job has taken over, for example as their redrive. Results are not included; find-linked-result.sql reads
--- them.
+-- work this job has taken over, for example as the new job that reruns a dead letter. Results are not included;
+-- find-linked-result.sql reads them.
 -- Locks: none.
 -- Indexes: job_link_job_idx, job_pk, job_outcome_pk, job_run_pk.
 select distinct on (link.job_id)

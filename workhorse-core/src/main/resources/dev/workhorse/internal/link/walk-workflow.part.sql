@@ -1,6 +1,6 @@
 -- Collects the graph of the workflow around the job :workflow_id, by recursively following parents, children,
--- prerequisites and dependents. If a redrive or a newer job has taken over from a job, the graph has that successor
--- instead. The statement must begin with "with recursive".
+-- prerequisites and dependents. If a job was replaced by a newer one, or was rerun as a new job after it failed, the
+-- graph has that successor instead. The statement must begin with "with recursive".
 -- Defines walked (id, to_id, kind, twins, weight), nearest rows first:
 -- - A row whose kind is null is a job. It may have been removed, and may appear twice. If twins is set, the row
 --   represents all those interchangeable jobs (see fold_twins).

@@ -1,8 +1,10 @@
--- Counts jobs by state, for the state filters of a search. Returns one row for each pool and label. pool says from
--- which index the jobs were read. label is their state, or "ahead" for a job that was claimed before a thread was free.
+-- Counts jobs by state, for the state filters of a search. Returns one count for each combination of two columns. The
+-- column pool names the index scan that read the jobs. The column label is their state, or "ahead" for a prefetched
+-- job, which was claimed before a thread was free.
 -- A job that is retrying is also counted under the label "retrying".
 -- It reads the jobs in :ids, and up to :max_jobs from the index of each state.
--- The pool "may-retry" only supplies more jobs to check for "retrying". Its own rows have the label "none".
+-- One scan, named "may-retry", only finds more jobs that could be retrying. Its rows have the label "none", so that
+-- these jobs are not counted twice under their state.
 -- With :candidates, it also returns the job ids, and does not check which jobs are retrying.
 -- Locks: none.
 -- Indexes: job_run_pk, job_outcome_pk, job_run_ready_idx, job_run_running_idx, job_run_scheduled_idx,

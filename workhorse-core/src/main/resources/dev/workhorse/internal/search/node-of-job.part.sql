@@ -1,6 +1,7 @@
--- The name of the node that runs the job in the row named job, or else of the node where that job last failed or lost
--- its lease. It is null after a success, which stores no node. A failure that no handler threw, such as the one
--- recorded when the last attempt has lost its lease, stores no node either, so the history entry before it is used.
+-- An expression for the name of the node that runs the job with the table alias job, or else of the node where that job
+-- last failed or lost its lease. It is null after a success, which stores no node. A failure that no handler threw,
+-- such as the one recorded when the last attempt has lost its lease, stores no node either, so the history entry before
+-- it is used.
 case
   when (select state = 'running' from workhorse.job_run where job_id = job.id) then (
     select (select name from workhorse.worker where worker.id = job_run.worker)

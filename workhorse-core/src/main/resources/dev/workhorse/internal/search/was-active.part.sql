@@ -1,4 +1,4 @@
--- A condition on the row named job: something happened to the job between :active_from and :active_until. It was
+-- A condition on the table alias job: something happened to the job between :active_from and :active_until. It was
 -- accepted, an attempt failed, it was postponed, or it finished. With :ever_failed, :ever_postponed or :finished, that
 -- particular thing must have happened in the period. Repeated postponements share one stored row, so a job counts as
 -- postponed for the whole time from the first of them to the latest.

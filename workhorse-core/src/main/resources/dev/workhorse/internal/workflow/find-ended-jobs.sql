@@ -1,6 +1,6 @@
--- Returns the outcomes of those of the given jobs that have ended, for callers that await their results. The state is
--- null for a job that does not exist. Once the results add up to :max_bytes, the remaining jobs are left out and their
--- results are not read.
+-- Returns the outcome of each given job that has ended, for callers that await their results. The state is null for a
+-- job that does not exist. Once the results add up to :max_bytes, the remaining jobs are left out and their results are
+-- not read.
 -- Locks: none.
 -- Indexes: job_run_pk, job_outcome_pk, job_pk.
 with recursive ended as materialized (

@@ -15,6 +15,9 @@ import dev.workhorse.operations.QueueCount;
  */
 public final class CappedStates {
 
+	/**
+	 * If this many queues have ready jobs, further queues may be missing from the counts.
+	 */
 	private static final int MAX_COUNTED_READY_QUEUES = 1_000;
 
 	private CappedStates() {

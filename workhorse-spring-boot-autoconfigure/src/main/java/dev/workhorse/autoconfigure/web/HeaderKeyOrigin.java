@@ -24,6 +24,10 @@ final class HeaderKeyOrigin implements KeyOrigin {
 
 	private static final Duration BUSY_KEY_TIMEOUT = Duration.ofSeconds(5);
 
+	/**
+	 * Remembers the HTTP request behind each idempotency key that was given to a
+	 * controller.
+	 */
 	private static final IssuedKeys issuedKeys = new IssuedKeys();
 
 	/**
@@ -33,6 +37,11 @@ final class HeaderKeyOrigin implements KeyOrigin {
 	 */
 	private final EnqueueKey key;
 
+	/**
+	 * Identifies the resource that the HTTP request addresses within its route: the
+	 * values of the path variables, or the whole path if the route has a wildcard. It is
+	 * {@code null} if the route has neither.
+	 */
 	private final @Nullable String resourceIdentifier;
 
 	private HeaderKeyOrigin(EnqueueKey key, @Nullable String resourceIdentifier) {

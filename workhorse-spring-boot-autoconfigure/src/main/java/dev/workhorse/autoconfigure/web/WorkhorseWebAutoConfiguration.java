@@ -45,6 +45,9 @@ public final class WorkhorseWebAutoConfiguration {
 		};
 	}
 
+	/**
+	 * Lets Workhorse find the HTTP request that supplied an idempotency key.
+	 */
 	@Bean
 	@Order(0)
 	WorkhorseCustomizer workhorseKeyOriginCustomizer() {

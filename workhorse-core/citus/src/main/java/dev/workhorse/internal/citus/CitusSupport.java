@@ -31,12 +31,16 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Prepares and checks distributed job stores.
+ * Distributes the schema of a job store with the PostgreSQL extension Citus, upgrades
+ * such a schema, and checks that Workhorse's statements can run on its shards.
  */
 public final class CitusSupport implements DistributedSchemas {
 
 	private static final Logger logger = LoggerFactory.getLogger(CitusSupport.class);
 
+	/**
+	 * Checks that this node can read and update a Citus shard.
+	 */
 	static final SqlStatement PROBE = SqlStatement.load(CitusSupport.class, "probe.sql");
 
 	private static final String TESTED_CITUS_VERSION = "13.2";

@@ -20,6 +20,10 @@ final class FunctionForm implements StatementForm {
 
 	private final String schema;
 
+	/**
+	 * How statements are sent: as function calls or as plain SQL. It is {@code null}
+	 * until it is known whether Citus distributes the schema.
+	 */
 	private volatile @Nullable StatementForm detectedForm;
 
 	FunctionForm(String schema) {
@@ -43,14 +47,17 @@ final class FunctionForm implements StatementForm {
 		return form.of(statement, jdbc);
 	}
 
+	/**
+	 * Return a converter that replaces each statement by a call of an equivalent
+	 * function. The pattern matches the statements that write or lock.
+	 */
 	private StatementForm asFunctionCalls(Pattern writers) {
 		Map<SqlStatement, SqlStatement> calls = new ConcurrentHashMap<>();
 		return (statement, jdbc) -> {
 			SqlStatement call = calls.get(statement);
 			if (call == null) {
-				// Not computeIfAbsent, because asking PostgreSQL for the statement's
-				// types may wait for a
-				// connection and must not hold the map's lock.
+				// Avoid computeIfAbsent, which would hold the map's lock while the query
+				// for the statement's types waits for a connection.
 				call = StatementFunction.of(statement, jdbc, this.schema)
 					.call(this.schema, writers.matcher(statement.text()).find());
 				calls.put(statement, call);

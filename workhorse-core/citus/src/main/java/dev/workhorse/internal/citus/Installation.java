@@ -32,6 +32,9 @@ final class Installation {
 			where relnamespace = to_regnamespace(?) and relname = any (?) and relkind = 'v'
 			""";
 
+	/**
+	 * Finds Workhorse's stored functions that Citus has not copied to the data nodes.
+	 */
 	private static final String FIND_LOCAL_FUNCTIONS = """
 			select proname
 			from pg_proc

@@ -39,6 +39,10 @@ final class ShardNames {
 
 	private final Map<String, String> viewDefinitionsByName;
 
+	/**
+	 * The names of the stored functions that need a generated copy in order to run on the
+	 * shard tables.
+	 */
 	private final Set<String> copiedFunctions;
 
 	/**

@@ -156,8 +156,9 @@ final class StatementFunction {
 	 * Build the query that calls this function on the store's data node. Counting the
 	 * rows of a distributed table makes Citus route the query to that node, and passing
 	 * the count as an argument keeps the coordinator from calling the function itself.
-	 * Citus cannot see that the function writes, so a delete that matches no row makes
-	 * the call wait for a shard move and take part in two-phase commit.
+	 * Citus cannot see that the function writes, so for a writing statement the query
+	 * includes a delete that matches no row. That makes the call wait for a shard move
+	 * and take part in two-phase commit.
 	 */
 	SqlStatement call(String schema, boolean writes) {
 		String arguments = this.parameters.stream()

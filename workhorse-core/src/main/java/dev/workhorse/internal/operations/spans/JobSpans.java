@@ -28,6 +28,9 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  */
 public final class JobSpans {
 
+	/**
+	 * Lists the state changes of a job, oldest first.
+	 */
 	private static final SqlStatement LIST_JOB_MOMENTS = SqlStatement.load(JobSpans.class, "list-job-moments.sql");
 
 	private static final SqlStatement LIST_STEP_TIMES = SqlStatement.load(JobSpans.class, "list-step-times.sql");
@@ -48,8 +51,9 @@ public final class JobSpans {
 		MapSqlParameterSource values = new MapSqlParameterSource("id", jobId).addValue("max_rows", MAX_ROWS + 1)
 			.addValue("max_children", maxChildren + 1)
 			.addValue("max_related", MAX_RELATED_JOBS);
-		// Read the steps before the job's state changes (moments). The state changes then
-		// include the claim in which each of those steps ran.
+		// Query the steps (checkpoints and child jobs) first, and the job's state changes
+		// second. This order ensures that the state changes include the claim in which
+		// each of those steps ran.
 		List<Span> steps = transaction.queryMany(LIST_STEP_TIMES, values, JobSpans::readStepSpan);
 		List<Moment> moments = transaction.queryMany(LIST_JOB_MOMENTS, values, Moment::read);
 		if (moments.size() < 2) {
@@ -78,9 +82,9 @@ public final class JobSpans {
 	}
 
 	/**
-	 * Give each step a start time: the end of the previous step, or the start of the
-	 * handler call in which the step ran, whichever is later. If that call is unknown,
-	 * the step is left unchanged.
+	 * Give the span of each step (a checkpoint or child job) a start time: the end of the
+	 * previous step, or the start of the handler call in which the step ran, whichever is
+	 * later. If that call is unknown, the step is left unchanged.
 	 */
 	private static List<Span> withStartTimes(List<Span> steps, List<Span> phases) {
 		NavigableMap<Instant, Span> runs = new TreeMap<>();

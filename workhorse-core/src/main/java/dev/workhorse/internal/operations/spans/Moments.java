@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 final class Moments {
 
 	/**
-	 * How far a job's fencing tokens (fences) can be ahead of the clock after an
-	 * operator's retry. A fence is normally the time of its claim, but within this margin
-	 * after the retry it cannot be used as that time.
+	 * A claim's fencing token is normally the time of the claim in microseconds. After an
+	 * operator has retried a job, its tokens can be ahead of the clock by this much, so
+	 * for this long they cannot be read as times.
 	 */
 	private static final Duration MAX_TOKEN_SKEW_AFTER_RETRY = Duration.ofMillis(101);
 
@@ -31,6 +31,10 @@ final class Moments {
 	private Moments() {
 	}
 
+	/**
+	 * Return the given state changes of a job, with missing start times and attempt
+	 * numbers filled in where they can be derived.
+	 */
 	static List<Moment> fillInStartsAndAttempts(List<Moment> stored) {
 		List<Moment> moments = new ArrayList<>();
 		Instant fencesMatchClockFrom = stored.get(0).at();
@@ -68,8 +72,9 @@ final class Moments {
 
 	// Returns when the attempt started, or null if that is unknown. Without a stored
 	// start time, the claim's fencing token (fence) is read as a time, if that time is
-	// plausible. It may not be: the earliest releases used counters as fences, and a wait
-	// that was suspended again has the fence of a later claim.
+	// plausible. It may not be: the earliest releases used counters as fences, and if a
+	// job resumed and then suspended again for the same wait, that wait has the fence of
+	// the later claim.
 	private static @Nullable Instant attemptStartTime(Moment moment, Instant fencesMatchClockFrom) {
 		Instant fence = moment.fencedAt();
 		if (moment.startedAt() != null || fence == null) {

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class SpanBuilder {
 
-	/** The waits that an operator's "run now" ends. */
+	/**
+	 * The kinds of span in which a job waits for a point in time. An operator's "run now"
+	 * action ends these waits early.
+	 */
 	private static final Set<String> TIMED_WAIT_KINDS = Set.of("scheduled", "backoff", "postponed", "sleep");
 
 	private final List<Span> spans = new ArrayList<>();
@@ -97,8 +100,9 @@ final class SpanBuilder {
 	}
 
 	/**
-	 * Correct the end of the pending waits from the live job's current state. That state
-	 * is reliable even if an older node recorded the last result without a due time.
+	 * Use an unfinished job's current state to correct the end times of the waits that
+	 * have no span yet. That state is reliable even if a node of an older release
+	 * recorded the last result without a due time.
 	 */
 	private void correctWaitsFromCurrentState(Moment now) {
 		Instant due = now.dueAt();
@@ -130,7 +134,8 @@ final class SpanBuilder {
 	}
 
 	/**
-	 * Add a span for each pending wait, up to the given time.
+	 * Add a time span for each of the job's waits that has none yet, such as a delay or a
+	 * sleep, up to the given time.
 	 * @param ran whether the job is known to have run by then
 	 * @return whether the ends of all these waits are known
 	 */
@@ -218,6 +223,10 @@ final class SpanBuilder {
 		this.lastSpanEnd = until;
 	}
 
+	/**
+	 * Mark the last span as still in progress, unless it has an outcome or the job is a
+	 * dead letter in it.
+	 */
 	private void leaveLastSpanOpen() {
 		int last = this.spans.size() - 1;
 		if (last >= 0 && this.spans.get(last).ending() == null && !this.spans.get(last).kind().equals("dead-letter")) {

@@ -14,7 +14,10 @@ public final class AttemptPayload {
 
 	private final Lease lease;
 
-	/** Only the handler's thread uses it. */
+	/**
+	 * The payload as JSON text, or {@code null} before it is fetched and after it is
+	 * taken. Only the handler's thread uses this field.
+	 */
 	private @Nullable String json;
 
 	private volatile boolean unreadable;

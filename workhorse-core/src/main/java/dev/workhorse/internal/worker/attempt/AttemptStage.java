@@ -27,14 +27,24 @@ public final class AttemptStage {
 		return this.stage.compareAndSet(Stage.CLAIMED, Stage.RUNNING);
 	}
 
+	/**
+	 * Give up a claimed attempt whose handler has not been called, so that it never is.
+	 */
 	boolean release() {
 		return this.stage.compareAndSet(Stage.CLAIMED, Stage.RELEASED);
 	}
 
+	/**
+	 * End a running attempt without waiting for its handler to return.
+	 */
 	boolean abandon() {
 		return this.stage.compareAndSet(Stage.RUNNING, Stage.ABANDONED);
 	}
 
+	/**
+	 * End a running attempt, unless something else, such as its timeout, has ended it
+	 * first.
+	 */
 	public boolean end() {
 		return this.stage.compareAndSet(Stage.RUNNING, Stage.ENDED);
 	}
@@ -44,7 +54,9 @@ public final class AttemptStage {
 	}
 
 	/**
-	 * End the attempt with the commit of its handler's transaction.
+	 * Note that the handler's transaction is about to commit the result, so that a
+	 * timeout can no longer end the attempt. Returns {@code false} if the attempt is not
+	 * running.
 	 */
 	public boolean beginCommit() {
 		return this.stage.compareAndSet(Stage.RUNNING, Stage.COMMITTING);

@@ -28,7 +28,10 @@ public final class Ownership {
 		 */
 		LOST,
 
-		/** The lease is lost, because a newer execution has replaced the job. */
+		/**
+		 * The lease is lost, because a newer request with the same key has replaced the
+		 * job.
+		 */
 		SUPERSEDED
 
 	}

@@ -36,6 +36,10 @@ public final class CrashQuarantine {
 	 */
 	private final List<Attempt> runningSuspects = new ArrayList<>();
 
+	/**
+	 * The attempts that may not start yet, because their jobs are suspected of crashing
+	 * nodes.
+	 */
 	private final List<Attempt> waitingSuspects = new ArrayList<>();
 
 	/**
@@ -70,6 +74,10 @@ public final class CrashQuarantine {
 		return attempt.job().crashes() == ClaimedJob.MAX_CRASHES - 1;
 	}
 
+	/**
+	 * Return whether an attempt whose job is suspected of crashing nodes may start now,
+	 * and add it to the running or the waiting ones accordingly.
+	 */
 	private synchronized boolean tryAdmit(Attempt attempt, Predicate<UUID> awaited) {
 		forgetEnded();
 		boolean free = (isOneCrashFromFailing(attempt)) ? this.runningSuspects.isEmpty()
@@ -83,6 +91,10 @@ public final class CrashQuarantine {
 		return true;
 	}
 
+	/**
+	 * Called when a caller begins to wait for a job's result. If the job is being kept
+	 * from starting because it may crash the node, put it back into its queue.
+	 */
 	public void onAwaited(UUID jobId) {
 		waitingAttemptsOf(jobId).forEach(Attempt::release);
 	}
@@ -91,6 +103,11 @@ public final class CrashQuarantine {
 		return this.waitingSuspects.stream().filter((attempt) -> attempt.jobId().equals(jobId)).toList();
 	}
 
+	/**
+	 * Return the attempts that were kept from starting because they may crash the node,
+	 * and can now go back into their queues. Returns none while another such attempt
+	 * runs.
+	 */
 	private synchronized List<Attempt> nextAttemptsToRelease() {
 		forgetEnded();
 		if (!this.runningSuspects.isEmpty() || this.waitingSuspects.isEmpty()) {

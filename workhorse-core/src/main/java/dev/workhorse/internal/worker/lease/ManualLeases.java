@@ -36,6 +36,10 @@ public final class ManualLeases extends Loop {
 	 */
 	private final Object renewalLock = new Object();
 
+	/**
+	 * The source of the worker's connections if handlers use it too, otherwise {@code
+	 * null}.
+	 */
 	private @Nullable DataSource sharedPool;
 
 	/**
@@ -44,6 +48,10 @@ public final class ManualLeases extends Loop {
 	 */
 	private int activeRuns;
 
+	/**
+	 * Create the lease renewer for a node that runs jobs on the caller's thread and sends
+	 * no heartbeats.
+	 */
 	public ManualLeases(Heartbeat heartbeat, PostgresLeases leases, OwnedAttempts owned) {
 		super("lease-renewer");
 		this.heartbeat = heartbeat;

@@ -119,6 +119,10 @@ final class SlowHandlerLocations {
 		return PrintableText.of(text.substring(0, Math.min(text.length(), MAX_FRAME_LENGTH)));
 	}
 
+	/**
+	 * The key by which slow handlers are counted: their queue, their job type and the
+	 * code location that they are executing.
+	 */
 	private record CallGroupKey(String queue, String type, String place) {
 	}
 

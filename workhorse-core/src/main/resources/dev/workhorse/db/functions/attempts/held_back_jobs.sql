@@ -1,7 +1,7 @@
 -- Returns the ids of the jobs that must not start while a lingering handler runs, which is a handler that has not
 -- returned although its attempt is over. These jobs would overlap with the handler:
--- - the newer job that has taken over the dedupe or debounce key of the handler's job, if it was requested with the
---   option latest or followUp, which forbid overlap;
+-- - a newer job that has taken over the deduplication or debounce key of the handler's job, if its request forbids
+--   running both at once (the request options named latest and followUp do);
 -- - the other scheduled runs (occurrences) of the handler's recurring job, unless that recurring job allows overlap.
 -- Locks nothing. Indexes: job_key_hash_uq, recurring_job_pk, worker_pk; it scans lingering_handler, which is nearly
 -- always empty.

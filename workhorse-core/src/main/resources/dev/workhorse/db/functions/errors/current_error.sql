@@ -1,7 +1,9 @@
 -- Returns the error to show for a job: the final error of a job that failed or was superseded (replaced by a newer
--- request), or the latest error of a live job that is retrying (see last_setback). Returns no row for other jobs.
+-- request), or the latest error of an unfinished job that is retrying, as the function last_setback finds it. Returns
+-- no row for other jobs.
 -- A job that was postponed and is due again also gets its error here, although the filter for retrying jobs in
--- may-retry.part.sql excludes it. An example is a job that failed as the trial job of an open circuit breaker.
+-- may-retry.part.sql excludes it. For example, a job can be postponed if it fails while testing whether a queue that
+-- its circuit breaker has paused works again.
 -- Locks nothing. Indexes: job_outcome_pk, job_run_pk, job_event_pk.
 -- This is a stored function because a search must filter by the error that it shows.
 create function workhorse.current_error(of_job uuid) returns table (error jsonb)

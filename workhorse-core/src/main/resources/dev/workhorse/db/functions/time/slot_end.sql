@@ -1,5 +1,6 @@
--- Returns the end of the fixed time slot that contains a time. Slots are counted from the epoch, so all nodes agree on
--- them.
+-- Divides time into consecutive intervals ("slots") of slot_ms milliseconds, and returns the end of the one that
+-- contains the given time. Throttling and debouncing use this to let a key expire, for example, at the next full
+-- minute. The intervals are counted from the Unix epoch, so all nodes agree on them.
 -- Locks nothing.
 -- This is a stored function because several statements must compute the same slots.
 create function workhorse.slot_end(at timestamptz, slot_ms bigint) returns timestamptz

@@ -1,11 +1,12 @@
 -- Takes jobs whose lease has expired away from their worker, and makes them ready again. Increments their fencing token
 -- (fence), so that the old attempt can write nothing more. Returns each job, with its queue if it is ready again, and
 -- with its type if its handler had started.
--- - A prefetched job whose handler had not started, as far as heartbeats and stored steps show, gets its attempt back.
+-- - If a job was claimed before a thread was free, and neither heartbeats nor stored steps show that its handler has
+--   started, the attempt is not counted.
 -- - If the node has died, the job's crash count goes up, unless the job has been through a crash before and its handler
 --   had not started this time. Nodes record the start of such a job at once, so it is certain that it did not cause
 --   this crash.
--- - If the node is live, the handler is recorded in lingering_handler until it returns.
+-- - If the node is live, the handler may still be running, so it is listed in lingering_handler until it returns.
 -- - A job ends instead of becoming ready if it was cancelled, or a newer job with its key waits to replace it (see
 --   overruled.part.sql). It also ends, as cancelled, if its purge was requested and its handler had not started.
 -- Locks: the job_run rows, in the order of their ids; skips locked ones. Checks the lease again under the lock.

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 import dev.workhorse.InvalidRequestException;
 
 /**
- * Reads the times in annotations and in requests to the endpoint.
+ * Parses the timestamps that are given as text in annotations and in requests to
+ * Workhorse's Actuator endpoint.
  */
 public final class TimeText {
 
