@@ -18,7 +18,7 @@ import dev.workhorse.internal.wakeup.WakeUps;
  */
 public final class PrerequisiteWatcher extends Loop {
 
-	private static final int MAX_JOBS = 500;
+	private static final int MAX_QUEUED_PREREQUISITES = 500;
 
 	/**
 	 * How long to wait before waking the loop that makes due jobs ready, so that it can
@@ -27,13 +27,13 @@ public final class PrerequisiteWatcher extends Loop {
 	 */
 	private static final Duration NOTICE_DELAY = Duration.ofMillis(200);
 
-	private static final Duration UNTIL_WOKEN = Duration.ofMinutes(1);
+	private static final Duration MAX_IDLE_WAIT = Duration.ofMinutes(1);
 
 	private final LinkChecker checker;
 
 	private final WakeUps wakeUps;
 
-	private final BlockingQueue<UUID> ended = new ArrayBlockingQueue<>(MAX_JOBS);
+	private final BlockingQueue<UUID> ended = new ArrayBlockingQueue<>(MAX_QUEUED_PREREQUISITES);
 
 	public PrerequisiteWatcher(LinkChecker checker, WakeUps wakeUps) {
 		super("link-checker");
@@ -58,7 +58,7 @@ public final class PrerequisiteWatcher extends Loop {
 		if (!jobs.isEmpty() && !this.checker.checkDependentsOf(jobs)) {
 			this.wakeUps.wakePromoterAfter(Duration.ZERO);
 		}
-		return UNTIL_WOKEN;
+		return MAX_IDLE_WAIT;
 	}
 
 }

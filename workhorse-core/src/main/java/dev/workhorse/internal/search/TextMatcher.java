@@ -71,10 +71,10 @@ final class TextMatcher {
 			do {
 				loadAndMatchJobs(wanted);
 			}
-			while (!isLineageLoaded(slice.get(0), links));
-			for (int i = 0; i < slice.size() && isLineageLoaded(slice.get(i), links); i++) {
+			while (!areJobAndAncestorsLoaded(slice.get(0), links));
+			for (int i = 0; i < slice.size() && areJobAndAncestorsLoaded(slice.get(i), links); i++) {
 				UUID id = slice.get(i);
-				ownOrInheritedMatch(id, links).ifPresent((match) -> matches.put(id, match));
+				matchInJobOrAncestors(id, links).ifPresent((match) -> matches.put(id, match));
 				examined++;
 			}
 		}
@@ -115,7 +115,7 @@ final class TextMatcher {
 		return lineage;
 	}
 
-	private boolean isLineageLoaded(UUID id, Map<UUID, AncestorLink> links) {
+	private boolean areJobAndAncestorsLoaded(UUID id, Map<UUID, AncestorLink> links) {
 		return this.matchingFieldByJobId.keySet().containsAll(jobAndAncestors(id, links));
 	}
 
@@ -144,7 +144,7 @@ final class TextMatcher {
 		return jdbc.extract(READ_SEARCHED_JOBS, values, rows);
 	}
 
-	private Optional<String> ownOrInheritedMatch(UUID id, Map<UUID, AncestorLink> links) {
+	private Optional<String> matchInJobOrAncestors(UUID id, Map<UUID, AncestorLink> links) {
 		Optional<String> own = ownMatchingField(id);
 		AncestorLink link = links.get(id);
 		if (own.isPresent() || link == null) {

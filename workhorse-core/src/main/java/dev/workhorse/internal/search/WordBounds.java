@@ -66,8 +66,8 @@ enum WordBounds {
 					&& (isQuote(text.charAt(after)) || TRAILING_PUNCTUATION.indexOf(text.charAt(after)) >= 0)) {
 				after++;
 			}
-			return (isSeparatorAt(text, before) || changesScript(text, before, start))
-					&& (isSeparatorAt(text, after) || changesScript(text, after, end - 1));
+			return (isSeparatorAt(text, before) || isUnspacedScriptBesideAscii(text, before, start))
+					&& (isSeparatorAt(text, after) || isUnspacedScriptBesideAscii(text, after, end - 1));
 		}
 
 		// Skip JSON member names that look like field names. Erasing the data of a person
@@ -108,7 +108,7 @@ enum WordBounds {
 
 	// A change from a script without spaces to ASCII is a word boundary. In Chinese text,
 	// for example, an email address or a number has no spaces around it.
-	private static boolean changesScript(String text, int outside, int inside) {
+	private static boolean isUnspacedScriptBesideAscii(String text, int outside, int inside) {
 		return isInScriptWithoutSpaces(text.charAt(outside)) && text.charAt(inside) <= '~';
 	}
 

@@ -20,7 +20,7 @@ import org.springframework.web.util.UrlPathHelper;
  */
 final class HeaderKeyOrigin implements KeyOrigin {
 
-	private static final String ATTRIBUTE = HeaderKeyOrigin.class.getName();
+	private static final String REQUEST_ATTRIBUTE_NAME = HeaderKeyOrigin.class.getName();
 
 	private static final Duration BUSY_KEY_TIMEOUT = Duration.ofSeconds(5);
 
@@ -55,7 +55,7 @@ final class HeaderKeyOrigin implements KeyOrigin {
 	 */
 	static EnqueueKey register(EnqueueKey key, HttpServletRequest request) {
 		HeaderKeyOrigin origin = new HeaderKeyOrigin(key, resourceIdentifierOf(request));
-		request.setAttribute(ATTRIBUTE, origin);
+		request.setAttribute(REQUEST_ATTRIBUTE_NAME, origin);
 		return issuedKeys.createTrackedCopy(key, origin);
 	}
 
@@ -71,7 +71,7 @@ final class HeaderKeyOrigin implements KeyOrigin {
 	private static @Nullable KeyOrigin findInCurrentRequest(EnqueueKey key) {
 		RequestAttributes request = RequestContextHolder.getRequestAttributes();
 		try {
-			Object found = (request != null) ? request.getAttribute(ATTRIBUTE, RequestAttributes.SCOPE_REQUEST) : null;
+			Object found = (request != null) ? request.getAttribute(REQUEST_ATTRIBUTE_NAME, RequestAttributes.SCOPE_REQUEST) : null;
 			return (found instanceof HeaderKeyOrigin origin && origin.key.value().equals(key.value())) ? origin : null;
 		}
 		catch (IllegalStateException ex) {

@@ -74,7 +74,7 @@ final class Installation {
 
 	private final String schema;
 
-	private final String[] workhorseObjectNames = SchemaFunctions.OWN_NAMES.toArray(String[]::new);
+	private final String[] workhorseObjectNames = SchemaFunctions.WORKHORSE_OBJECT_NAMES.toArray(String[]::new);
 
 	private final Set<String> installedFunctionHashes;
 
@@ -134,7 +134,7 @@ final class Installation {
 			}
 			// Skip "security definer" functions: shards do not need them, and everyone
 			// could execute a copy.
-			if (names.isCopied(function.name()) && !function.runsAsOwner()) {
+			if (names.needsCopyForShards(function.name()) && !function.runsAsOwner()) {
 				addIfNotInstalled(function.trigger() ? writer.adaptTrigger(function) : writer.copyForShards(function));
 			}
 

@@ -19,7 +19,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  */
 final class SchemaFunctions {
 
-	static final List<String> OWN_NAMES = SharedSchema.reservedNames();
+	static final List<String> WORKHORSE_OBJECT_NAMES = SharedSchema.reservedNames();
 
 	/**
 	 * Matches SQL that writes or locks, and so must not run on a shard that is being
@@ -43,7 +43,7 @@ final class SchemaFunctions {
 		this.functions = jdbc.query(FIND_FUNCTIONS,
 				(row, index) -> new StoredFunction(row.getString("proname"), row.getString("prosrc"),
 						row.getString("definition"), row.getBoolean("is_trigger"), row.getBoolean("prosecdef")),
-				schema, OWN_NAMES.toArray(String[]::new));
+				schema, WORKHORSE_OBJECT_NAMES.toArray(String[]::new));
 	}
 
 	boolean isEmpty() {

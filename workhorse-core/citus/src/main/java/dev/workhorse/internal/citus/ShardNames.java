@@ -67,7 +67,7 @@ final class ShardNames {
 		return this.schemaPrefix + PREFIX + name;
 	}
 
-	boolean isCopied(String function) {
+	boolean needsCopyForShards(String function) {
 		return this.copiedFunctions.contains(function);
 	}
 
@@ -110,7 +110,7 @@ final class ShardNames {
 			return "(" + rewriteFunctionBody(view) + ")";
 		}
 		return this.shardNamesByTable.getOrDefault(name,
-				isCopied(name) ? generatedFunctionName(name) : this.schemaPrefix + name);
+				needsCopyForShards(name) ? generatedFunctionName(name) : this.schemaPrefix + name);
 	}
 
 }

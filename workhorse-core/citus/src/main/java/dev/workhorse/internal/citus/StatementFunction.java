@@ -43,7 +43,7 @@ final class StatementFunction {
 	private static final String WORKER_PLANNER_SETTINGS = "set enable_seqscan = off set enable_bitmapscan = off "
 			+ "set jit = off set plan_cache_mode = force_generic_plan";
 
-	private static final Pattern BACKGROUND_SQL_PATH = Pattern.compile("/(worker|maintenance|recurring)/");
+	private static final Pattern BACKGROUND_WORK_DIRECTORIES = Pattern.compile("/(worker|maintenance|recurring)/");
 
 	/**
 	 * Replacements for type names that the driver reports, but that a function's result
@@ -146,7 +146,7 @@ final class StatementFunction {
 		String run = this.returnsRows
 				? "for %s in\n%s\nloop return next; end loop;".formatted(joinOutputColumns((column) -> ""), sql)
 				: sql + ";\nget diagnostics out_0 = row_count; return next;";
-		String settings = BACKGROUND_SQL_PATH.matcher(this.statement.path()).find() ? WORKER_PLANNER_SETTINGS : "";
+		String settings = BACKGROUND_WORK_DIRECTORIES.matcher(this.statement.path()).find() ? WORKER_PLANNER_SETTINGS : "";
 		return new GeneratedFunction(
 				names.generatedFunctionName(name()) + signature() + " language plpgsql " + settings,
 				"#variable_conflict use_column\nbegin\n" + locks + run + "\nend");

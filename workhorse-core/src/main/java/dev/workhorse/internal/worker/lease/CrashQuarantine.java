@@ -79,7 +79,7 @@ public final class CrashQuarantine {
 	 * and add it to the running or the waiting ones accordingly.
 	 */
 	private synchronized boolean tryAdmit(Attempt attempt, Predicate<UUID> awaited) {
-		forgetEnded();
+		dropEndedOrExpiredAttempts();
 		boolean free = (isOneCrashFromFailing(attempt)) ? this.runningSuspects.isEmpty()
 				: this.runningSuspects.stream().noneMatch(CrashQuarantine::isOneCrashFromFailing);
 		if (!free && !attempt.isOverdueIn(MAX_QUARANTINE_DURATION) && !awaited.test(attempt.jobId())) {
@@ -109,7 +109,7 @@ public final class CrashQuarantine {
 	 * runs.
 	 */
 	private synchronized List<Attempt> nextAttemptsToRelease() {
-		forgetEnded();
+		dropEndedOrExpiredAttempts();
 		if (!this.runningSuspects.isEmpty() || this.waitingSuspects.isEmpty()) {
 			return List.of();
 		}
@@ -118,7 +118,7 @@ public final class CrashQuarantine {
 				: this.waitingSuspects.stream().filter((attempt) -> !isOneCrashFromFailing(attempt)).toList();
 	}
 
-	private void forgetEnded() {
+	private void dropEndedOrExpiredAttempts() {
 		this.runningSuspects.removeIf((attempt) -> attempt.ownership().isRecordedOrLost()
 				|| attempt.sinceClaim().compareTo(MAX_QUARANTINE_DURATION) > 0);
 		this.waitingSuspects.removeIf((attempt) -> attempt.stage().hasEnded());
