@@ -8,7 +8,7 @@ import dev.workhorse.Labeled;
  */
 public enum DependentOutcome implements Labeled {
 
-	/** The job may run. */
+	/** The wait for other jobs is over, and the job may run. */
 	RELEASED,
 
 	/** A required job failed or was removed, or the deadline passed. */

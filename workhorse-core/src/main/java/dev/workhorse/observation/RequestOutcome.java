@@ -7,10 +7,13 @@ import dev.workhorse.Labeled;
  */
 public enum RequestOutcome implements Labeled {
 
-	/** {@code Queue}: a new job was created. */
+	/** For a request to a {@code Queue}: a new job was created. */
 	ACCEPTED,
 
-	/** {@code Queue}: the request is a repeat and gets the original job. */
+	/**
+	 * For a request to a {@code Queue}: it repeats an earlier request, and gets the
+	 * original job.
+	 */
 	REPLAYED,
 
 	/**
@@ -32,8 +35,8 @@ public enum RequestOutcome implements Labeled {
 	COALESCED,
 
 	/**
-	 * {@code Queue}: the key is already in use for a different request, and the caller
-	 * got an exception.
+	 * For a request to a {@code Queue}: the key is already in use for a different
+	 * request, and the caller got an exception.
 	 */
 	CONFLICT,
 

@@ -18,7 +18,8 @@ import dev.workhorse.handler.JobContext;
 public interface WorkhorseInterceptor {
 
 	/**
-	 * Wraps a call that enqueues or invokes.
+	 * Wraps a call that requests jobs, such as {@code Queue.enqueue} or {@code
+	 * Conductor.invoke}.
 	 * @param call the intercepted call
 	 * @param proceed performs the call; invoke it once
 	 * @param <T> the type of the result

@@ -25,6 +25,10 @@ public final class TypeIds {
 
 	private static final String PREFIX = "@workhorse:";
 
+	/**
+	 * A regular expression for the remainder of a JSON string, up to and including its
+	 * closing quote.
+	 */
 	private static final String REST_OF_STRING = "(?:[^\"\\\\]++|\\\\.)*+\"";
 
 	private static final String TYPE_ID_MEMBER = "\\s*+\"" + PREFIX + REST_OF_STRING + "\\s*+:\\s*+\"" + REST_OF_STRING;

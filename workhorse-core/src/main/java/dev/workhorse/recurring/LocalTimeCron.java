@@ -28,6 +28,10 @@ final class LocalTimeCron {
 	 */
 	private static final int MAX_YEARS_TO_SEARCH = 40;
 
+	/**
+	 * Yields the times that {@code dayOfMonthFilter} then checks. If that filter does the
+	 * matching, this expression allows every day of the month.
+	 */
 	private final CronExpression candidateTimes;
 
 	private final Predicate<LocalDate> dayOfMonthFilter;

@@ -23,6 +23,9 @@ public final class Recurrence extends JobOptions<Recurrence> {
 
 	private final Timetable timetable;
 
+	/**
+	 * The start and end of the schedule.
+	 */
 	private final Lifetime lifetime;
 
 	private final @Nullable ZoneId zone;

@@ -14,6 +14,9 @@ public abstract class CrashHook {
 
 	private static final ThreadLocal<@Nullable CrashHook> OF_THREAD = new ThreadLocal<>();
 
+	/**
+	 * The hook that a test has installed on the current thread, or {@code null}.
+	 */
 	public static @Nullable CrashHook ofThread() {
 		return OF_THREAD.get();
 	}

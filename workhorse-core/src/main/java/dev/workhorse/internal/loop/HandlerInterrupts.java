@@ -20,6 +20,9 @@ public final class HandlerInterrupts {
 
 	private final Map<Thread, Long> interruptedAt = new WeakHashMap<>();
 
+	/**
+	 * Interrupt a handler's thread, and remember when that happened.
+	 */
 	public synchronized void interrupt(Thread handler) {
 		handler.interrupt();
 		this.interruptedAt.put(handler, NodeClock.nanos());

@@ -39,22 +39,37 @@ final class HostedRounds {
 		this.host = host;
 	}
 
+	/**
+	 * Whether the loop runs on shared threads instead of a thread of its own.
+	 */
 	boolean hasHost() {
 		return this.host != null;
 	}
 
+	/**
+	 * Whether a shared thread is running an iteration of the loop right now.
+	 */
 	boolean isInRound() {
 		return this.roundThread != null;
 	}
 
+	/**
+	 * When the loop's current iteration was due or, during retries, the first failed one.
+	 */
 	long roundDueNanos() {
 		return this.roundDueNanos;
 	}
 
+	/**
+	 * Name the loop for log messages, in the words of its {@link LoopHost} if it has one.
+	 */
 	String describe(String loopName) {
 		return (this.host != null) ? this.host.describe(loopName) : loopName;
 	}
 
+	/**
+	 * Schedule the loop's next iteration on the shared threads.
+	 */
 	void schedule() {
 		schedule(Objects.requireNonNull(this.host));
 	}
@@ -70,7 +85,8 @@ final class HostedRounds {
 	}
 
 	private void schedule(LoopHost host) {
-		// Cancel the earlier round last, so that it still runs if scheduling throws.
+		// Cancel the previously scheduled iteration only after scheduling the new one, so
+		// that it still runs if scheduling throws.
 		Future<?> earlier = this.scheduledRound;
 		this.scheduledRound = host.schedule(() -> run(host), this.loop.nextRoundDue() - System.nanoTime());
 		if (earlier != null) {
@@ -115,7 +131,8 @@ final class HostedRounds {
 	}
 
 	/**
-	 * End a round.
+	 * Mark the loop's current iteration as ended, and schedule the next one if the loop
+	 * continues.
 	 * @return whether there was enough memory to schedule the next one
 	 */
 	private boolean endRoundAndScheduleNext(LoopHost host, boolean continues) {

@@ -120,7 +120,8 @@ public abstract class Loop {
 	}
 
 	/**
-	 * Run one round on the caller's thread. Only for a loop that is not started.
+	 * Run one iteration (round) of the loop on the caller's thread. Only for a loop that
+	 * is not started.
 	 * @return how long the loop would wait before the next round
 	 */
 	public final Duration runOnce() {
@@ -132,7 +133,7 @@ public abstract class Loop {
 	}
 
 	/**
-	 * Begin the next round after a delay at the latest.
+	 * Make the loop's next iteration begin no later than after the given delay.
 	 */
 	public final void wake(Duration delay) {
 		wakeIn(nanos(delay));
@@ -164,7 +165,7 @@ public abstract class Loop {
 	}
 
 	/**
-	 * Whether the last round failed.
+	 * Whether the loop's last iteration failed.
 	 */
 	public final boolean isFailing() {
 		return this.health.isFailing();
@@ -199,7 +200,8 @@ public abstract class Loop {
 	}
 
 	/**
-	 * Begin no further round.
+	 * Stop the loop from beginning another iteration, without waiting for the current
+	 * one.
 	 */
 	public final void stop() {
 		this.running = false;
@@ -234,7 +236,7 @@ public abstract class Loop {
 	}
 
 	/**
-	 * Run a round, and set the time of the next one.
+	 * Run one iteration of the loop, and set the time of the next one.
 	 */
 	final void runRound() {
 		endRound(tryRound());
@@ -280,10 +282,17 @@ public abstract class Loop {
 		}
 	}
 
+	/**
+	 * Skip the final call of {@link #last}, because stopping has reached its deadline.
+	 */
 	final void abandonLastWork() {
 		this.abandoned = true;
 	}
 
+	/**
+	 * Call {@link #last} after the loop has stopped, unless stopping took too long. A
+	 * failure is only logged.
+	 */
 	final void runLastWork() {
 		try {
 			if (!this.abandoned) {

@@ -38,6 +38,10 @@ final class LoopHealth {
 
 	private volatile boolean inRound;
 
+	/**
+	 * Report a problem if an iteration of the loop runs, or is overdue, for longer than
+	 * this.
+	 */
 	void expectRoundsWithin(Duration time) {
 		this.maxRoundNanos = time.toNanos();
 	}

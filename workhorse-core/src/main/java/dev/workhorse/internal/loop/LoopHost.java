@@ -8,10 +8,13 @@ import java.util.concurrent.Future;
 @FunctionalInterface
 public interface LoopHost {
 
+	/**
+	 * Run one iteration of a loop after the given delay.
+	 */
 	Future<?> schedule(Runnable round, long delayNanos);
 
 	/**
-	 * Describe a hosted loop for log messages.
+	 * Name a loop that runs on this host's threads, for log messages.
 	 */
 	default String describe(String loop) {
 		return loop;

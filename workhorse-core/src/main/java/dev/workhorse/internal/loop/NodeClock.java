@@ -14,11 +14,18 @@ public final class NodeClock {
 
 	private static volatile long advanced;
 
+	/**
+	 * The clock's reading while a test has stopped it; otherwise {@code null}.
+	 */
 	private static volatile @Nullable AtomicLong frozen;
 
 	private NodeClock() {
 	}
 
+	/**
+	 * Read the clock, which equals {@link System#nanoTime()} unless a test has moved or
+	 * stopped it.
+	 */
 	public static long nanos() {
 		AtomicLong still = frozen;
 		return ((still != null) ? still.incrementAndGet() : System.nanoTime()) + advanced;

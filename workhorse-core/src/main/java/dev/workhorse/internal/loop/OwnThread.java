@@ -53,8 +53,8 @@ final class OwnThread {
 					TimeUnit.NANOSECONDS.timedWait(this.loop, this.loop.nextRoundDue() - System.nanoTime());
 				}
 				catch (InterruptedException | OutOfMemoryError ex) {
-					// Only a stop ends the loop. An application's listener may have left
-					// the thread interrupted.
+					// Ignore the interrupt, because only stop() may end the loop. An
+					// application's listener may have left the thread interrupted.
 				}
 			}
 			if (isActiveLoopThread()) {

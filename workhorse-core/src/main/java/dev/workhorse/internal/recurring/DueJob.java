@@ -87,6 +87,9 @@ record DueJob(String name, JobDefinition job, @Nullable String occurrence, Tick 
 				outcome, row.getObject("waiting_id", UUID.class));
 	}
 
+	/**
+	 * The request that enqueues the job for this run.
+	 */
 	OccurrenceRequest request() {
 		return new OccurrenceRequest(this.job, Objects.requireNonNull(this.occurrence));
 	}

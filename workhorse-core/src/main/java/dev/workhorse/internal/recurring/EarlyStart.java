@@ -18,6 +18,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class EarlyStart {
 
+	/**
+	 * How long before a recurring job's run is due the transaction that creates its job
+	 * begins.
+	 */
 	static final Duration LEAD_TIME = Duration.ofMillis(40);
 
 	/**

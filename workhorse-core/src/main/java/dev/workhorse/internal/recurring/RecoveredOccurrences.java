@@ -14,21 +14,32 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * redriven from overlapping with its other runs. They are blocked, and released one at a
  * time while no other run is unfinished.
  * <p>
- * A blocked job has its own id in {@code after_id}, so it waits for itself. No release of
- * Workhorse makes such a job ready when it is due, and neither does "run now". In an
- * ordered queue, it keeps its position among the jobs of its concurrency key, unless the
- * SQL function {@code gives_way} finds that it might block the very job that it waits
- * for.
+ * A job is blocked by storing its own id in {@code after_id}, the column for the job that
+ * it waits for. No version of Workhorse makes such a job ready when it is due, and
+ * neither does an operator's "run now". In an ordered queue, later jobs with the same
+ * concurrency key wait behind it, unless that could cause a deadlock (see the SQL
+ * function {@code gives_way}).
  */
 public final class RecoveredOccurrences {
 
+	/**
+	 * Blocks rerun jobs of a recurring job, so that they do not overlap with its other
+	 * runs.
+	 */
 	private static final SqlStatement HOLD_OCCURRENCES = SqlStatement
 		.load(RecoveredOccurrences.class, "hold-occurrences.sql")
 		.plannedAnew();
 
+	/**
+	 * Unblocks the next rerun job of each recurring job that has no other unfinished run.
+	 */
 	private static final SqlStatement RELEASE_OCCURRENCES = SqlStatement.load(RecoveredOccurrences.class,
 			"release-occurrences.sql");
 
+	/**
+	 * Names the database lock that keeps blocked runs of recurring jobs from being
+	 * unblocked while new runs are being started.
+	 */
 	private static final String UNBLOCK_LOCK_NAME = "release of occurrences";
 
 	private RecoveredOccurrences() {

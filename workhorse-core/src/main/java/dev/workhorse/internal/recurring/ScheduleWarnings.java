@@ -23,6 +23,10 @@ final class ScheduleWarnings {
 
 	private final Repeats checkedCronExpressions = new Repeats();
 
+	/**
+	 * Ensures that the hint that a schedule follows UTC is logged only once for cron
+	 * expressions, and once for intervals.
+	 */
 	private final Once loggedZoneNotices = new Once();
 
 	/**
@@ -46,6 +50,11 @@ final class ScheduleWarnings {
 		}
 	}
 
+	/**
+	 * Whether the schedule's time of day follows UTC although its author may expect local
+	 * time: an interval of a day or more without a start, or a cron expression with an
+	 * hour but no zone.
+	 */
 	private static boolean isTiedToUtc(Recurrence recurrence, boolean zoneChosen) {
 		Duration every = recurrence.every();
 		return (every != null) ? every.toDays() > 0 && recurrence.from() == null

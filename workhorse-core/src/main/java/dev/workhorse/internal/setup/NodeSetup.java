@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The set-up that a running node has reported. The endpoint returns this record as JSON,
- * so released components must keep their names.
+ * The settings and configuration warnings that a running node has reported. The Actuator
+ * endpoint returns this record as JSON, so released components must keep their names.
  *
- * @param id identifies the report, not the node's worker
+ * @param id identifies this report; it is not the id under which the node runs jobs
  * @param name the name of the node
  * @param runsJobs whether its worker is enabled
  * @param reportedAt when it last reported

@@ -14,10 +14,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeSetups {
 
+	/**
+	 * Gets the {@code NodeSetups} of a {@code Workhorse} instance.
+	 */
 	private static volatile Function<Object, @Nullable NodeSetups> accessor = (workhorse) -> null;
 
 	private final SetupWarnings warnings;
 
+	/**
+	 * Reads the settings and warnings that running nodes have stored in the database.
+	 */
 	private final Supplier<List<NodeSetup>> storedSetups;
 
 	public NodeSetups(SetupWarnings warnings, Supplier<List<NodeSetup>> storedSetups) {
@@ -25,6 +31,9 @@ public final class NodeSetups {
 		this.storedSetups = storedSetups;
 	}
 
+	/**
+	 * Set the function that gets the {@code NodeSetups} of a {@code Workhorse} instance.
+	 */
 	public static void register(Function<Object, @Nullable NodeSetups> accessor) {
 		NodeSetups.accessor = accessor;
 	}

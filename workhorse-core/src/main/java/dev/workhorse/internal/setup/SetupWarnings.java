@@ -35,6 +35,9 @@ public final class SetupWarnings {
 
 	static final int MAX_TEXT_LENGTH = 1_000;
 
+	/**
+	 * The sequence number of the latest warning that is shared by all nodes in this JVM.
+	 */
 	private static final AtomicLong lastSharedSequence = new AtomicLong();
 
 	/**
@@ -48,6 +51,10 @@ public final class SetupWarnings {
 
 	private final Set<SetupWarnings> includedCollectors = new CopyOnWriteArraySet<>();
 
+	/**
+	 * The sequence number of the latest JVM-wide warning when this collector was created.
+	 * It lists only later ones.
+	 */
 	private final long sharedSequenceAtCreation = lastSharedSequence.get();
 
 	private final boolean sharesWithAllNodes;
@@ -164,6 +171,9 @@ public final class SetupWarnings {
 			.map((each) -> each.getKey().text());
 	}
 
+	/**
+	 * A message argument that appears in the log, but is left out of the stored warning.
+	 */
 	private record LogOnly(@Nullable String argument) {
 
 		@Override

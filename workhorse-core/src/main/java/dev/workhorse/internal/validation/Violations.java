@@ -38,6 +38,10 @@ public final class Violations {
 		visit(value, "", true);
 	}
 
+	/**
+	 * The violations that were kept for display. Collecting stops once there are 100, but
+	 * counting continues.
+	 */
 	public List<Violation> listed() {
 		return this.listed;
 	}

@@ -2,7 +2,7 @@
 -- time from which the delay counts: the end of the last run, or null before the first run. If the last job was removed
 -- before a node noticed its end, ended_at is the current time. Returns no row while the last job is unfinished, or if
 -- the recurring job has no fixed delay.
--- Expects schedule, a row of recurring_job, and moment.at.
+-- The enclosing query must provide schedule, a row of recurring_job, and moment.at, the time that counts as now.
 select
   last_run.ended_at,
   greatest(schedule.next_at, schedule.runs_from, last_run.ended_at + make_interval(secs => schedule.every_s)) as due_at

@@ -1,7 +1,9 @@
--- A subquery for the status of a recurring job: the state of its last job, when its next run is due, and since when it
--- has had no success. With a fixed delay, a last job that is retrying counts as unsuccessful at once, because no next
--- run will replace it.
--- Expects schedule, a row of recurring_job; job_outcome, the outcome of its last job or nulls; and moment.at.
+-- A subquery that returns three facts about a recurring job: the state of the job that it created last (last_state),
+-- when its next run is due (next_at), and since when its runs have not succeeded (unsuccessful_since). If each run
+-- starts a fixed delay after the previous one ends, no new run replaces a run that is being retried. So such a run
+-- counts as unsuccessful at once.
+-- The enclosing query must provide: schedule, the recurring job's row in recurring_job; job_outcome, the outcome row of
+-- its last job, or nulls if there is none; and moment.at, the current time.
 select
   coalesce(
     job_outcome.state, (select cast(state as text) from workhorse.job_run where job_id = schedule.last_job_id)

@@ -2,7 +2,7 @@
 -- declares it. The declaring node keeps renewing a lease (declared_until). That lease expires when a new release drops
 -- the recurring job, but also when the node fails to renew it or the last node stops. So the condition also checks
 -- which nodes are live.
--- Expects schedule, a row of recurring_job, and moment.at.
+-- The enclosing query must provide schedule, a row of recurring_job, and moment.at, the current time.
 case
   when schedule.declared_by is null then true
   -- No node is live. The last node renewed all recurring jobs of its release at about the same time.

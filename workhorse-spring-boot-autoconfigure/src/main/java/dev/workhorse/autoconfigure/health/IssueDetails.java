@@ -108,6 +108,10 @@ final class IssueDetails {
 			.formatted(job.name(), issue.since());
 	}
 
+	/**
+	 * The number of due jobs of one type, queue and job store that no live node has a
+	 * handler for.
+	 */
 	private record UnhandledInStore(String store, String queue, String type, long jobs) {
 
 	}

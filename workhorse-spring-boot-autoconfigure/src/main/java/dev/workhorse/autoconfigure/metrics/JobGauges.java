@@ -48,6 +48,9 @@ final class JobGauges {
 
 	private final Gauge unhandledJobs;
 
+	/**
+	 * The number of keys, such as idempotency keys, that are currently reserved.
+	 */
 	private final Gauge heldKeys;
 
 	private final Gauge deadLetters;
@@ -64,8 +67,14 @@ final class JobGauges {
 
 	private final Gauge recurringSecondsWithoutSuccess;
 
+	/**
+	 * Reports 1 for each gauge that may be too low, because counting stopped at a limit.
+	 */
 	private final Gauge countsCapped;
 
+	/**
+	 * How many more jobs this node could run at once.
+	 */
 	private final Gauge freeSlots;
 
 	private final Duration maxAge;
@@ -219,6 +228,10 @@ final class JobGauges {
 		this.pausedUntil.update(until);
 	}
 
+	/**
+	 * For each gauge whose count has a limit, return 1 if counting stopped early, and
+	 * otherwise 0.
+	 */
 	private static Map<Tags, Double> cappedFlags(List<QueueCount> counts, boolean deadLetters) {
 		boolean jobs = !CappedStates.of(counts).isEmpty()
 				|| counts.stream().anyMatch((count) -> count.jobs() >= Jobs.COUNT_LIMIT);

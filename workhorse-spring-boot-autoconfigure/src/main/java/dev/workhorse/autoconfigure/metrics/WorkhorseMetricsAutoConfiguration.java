@@ -45,9 +45,10 @@ public final class WorkhorseMetricsAutoConfiguration {
 	}
 
 	/**
-	 * Applies on Spring Boot 4.2 and later, which is detected by a builder class that is
-	 * new in its Micrometer version. If the application sets the property to any value,
-	 * this configuration backs off and Spring Boot decides.
+	 * Keeps Workhorse's long task timers on Spring Boot 4.2 and later, which no longer
+	 * records them by default. That version is detected by a builder class that is new in
+	 * its Micrometer. If the application sets {@code include-active-long-task-timer} to
+	 * any value, this configuration backs off and Spring Boot decides.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(name = "io.micrometer.core.instrument.observation.DefaultMeterObservationHandler$Builder")

@@ -33,8 +33,15 @@ record PreChecks(Instant now, boolean failed, boolean retrying, boolean ready, b
 		@Nullable Instant runningSince, boolean chains, boolean irregularSchedules, boolean pauses, boolean lingering,
 		boolean recurring, boolean oldSnapshot, boolean workflows) {
 
+	/**
+	 * Checks cheaply which kinds of problem are possible at all.
+	 */
 	private static final SqlStatement FIND_PRE_CHECKS = SqlStatement.load(PreChecks.class, "find-pre-checks.sql");
 
+	/**
+	 * Checks which kinds of problem are possible, for a database role that may not see
+	 * other PostgreSQL sessions.
+	 */
 	private static final SqlStatement FIND_PRE_CHECKS_WITHOUT_SESSIONS = SqlStatement.load(PreChecks.class,
 			"find-pre-checks-without-sessions.sql");
 

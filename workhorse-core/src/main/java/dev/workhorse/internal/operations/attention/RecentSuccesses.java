@@ -23,6 +23,10 @@ final class RecentSuccesses {
 	private static final SqlStatement FIND_SUCCEEDING_TYPES = SqlStatement.load(RecentSuccesses.class,
 			"find-succeeding-types.sql");
 
+	/**
+	 * Looks for successes among the jobs that were enqueued just before and after a given
+	 * job.
+	 */
 	private static final SqlStatement FIND_NEARBY_SUCCESSES = SqlStatement.load(RecentSuccesses.class,
 			"find-nearby-successes.sql");
 
@@ -32,6 +36,10 @@ final class RecentSuccesses {
 	 */
 	private static final Duration HISTORY_LAG = Duration.ofSeconds(70);
 
+	/**
+	 * How many jobs enqueued just before a failing job, and how many just after it, are
+	 * searched for successes.
+	 */
 	private static final int MAX_NEIGHBORING_JOBS_SCANNED = 2_500;
 
 	/**
@@ -80,6 +88,10 @@ final class RecentSuccesses {
 			.toList();
 	}
 
+	/**
+	 * Whether enough jobs of the group's type have succeeded among those enqueued just
+	 * before and after its latest job.
+	 */
 	private boolean hasSuccessesAmongNeighboringJobs(ErrorGroup group, long successes, Instant since) {
 		MapSqlParameterSource values = new MapSqlParameterSource("job_id", group.latestJob())
 			.addValue("type", group.type())
@@ -94,8 +106,8 @@ final class RecentSuccesses {
 	 *
 	 * @param type the job type
 	 * @param successes how many there must be
-	 * @param since the latest success must be in this minute or later, or in the last
-	 * three minutes
+	 * @param since the latest success must be no earlier than the minute that contains
+	 * this time, or else within the last three minutes
 	 */
 	record ExpectedSuccesses(String type, long successes, Instant since) {
 	}

@@ -18,6 +18,9 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  */
 final class SlowHandlerFrames {
 
+	/**
+	 * Finds the stack frames at which slow handlers are waiting.
+	 */
 	private static final SqlStatement FIND_PLACES = SqlStatement.load(SlowHandlerFrames.class, "find-places.sql");
 
 	private static final int MAX_FRAMES_IN_MESSAGE = 3;

@@ -1,5 +1,6 @@
 /**
- * Decides what needs attention, and how much harm it does.
+ * Finds the problems that need an operator's attention, such as dead letters or late
+ * queues, and rates each as a warning or an error.
  */
 @NullMarked
 package dev.workhorse.internal.operations.attention;

@@ -142,6 +142,9 @@ final class BatchItem implements JobItem<@Nullable Object> {
 		this.attempt.notes().rememberContextAtFailure();
 	}
 
+	/**
+	 * Throw if the item already has a result, or the handler may no longer give it one.
+	 */
 	private void requireOpen() {
 		if (this.hasResult || this.closed) {
 			throw new IllegalStateException(

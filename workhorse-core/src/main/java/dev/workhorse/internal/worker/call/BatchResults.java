@@ -81,6 +81,9 @@ final class BatchResults {
 		}
 	}
 
+	/**
+	 * The node's logger for failed attempts.
+	 */
 	FailureLog failures() {
 		return this.recorder.failures();
 	}

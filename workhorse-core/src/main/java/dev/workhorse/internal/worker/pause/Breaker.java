@@ -55,6 +55,9 @@ public final class Breaker {
 
 	private volatile boolean probeDue;
 
+	/**
+	 * The trial job (probe) that this node last left to another node.
+	 */
 	private volatile @Nullable DeferredProbe deferredProbe;
 
 	/**
@@ -76,6 +79,10 @@ public final class Breaker {
 		this.requiresSuccessInFailedPhase = strict;
 	}
 
+	/**
+	 * Whether this circuit breaker is strict: a success counts only if a job of the same
+	 * type has failed after the same number of sleeps and waits.
+	 */
 	public boolean requiresSuccessInFailedPhase() {
 		return this.requiresSuccessInFailedPhase;
 	}
@@ -94,13 +101,18 @@ public final class Breaker {
 
 	/**
 	 * Whether a successful handler call shows that the cause of the failures is gone.
-	 * With a strict breaker, it does so only if a job of the same type has failed at the
-	 * same stage of its handler, or no failure is known.
+	 * Normally every success does. If the circuit breaker is configured as strict, it
+	 * does so only if a job of the same type has failed after the same number of sleeps
+	 * and waits, or no failure is known.
 	 */
 	boolean successShowsRecovery(Phase call, Collection<Phase> failed) {
 		return !this.requiresSuccessInFailedPhase || failed.isEmpty() || failed.contains(call);
 	}
 
+	/**
+	 * Count a successful handler call. It ends the series of failures if it shows that
+	 * their cause is gone, and speeds up the return to full concurrency.
+	 */
 	public void onSuccess(Phase call) {
 		if (this.consecutiveFailures.get() > 0 && successShowsRecovery(call, this.failedJobByPhase.keySet())) {
 			forgetFailures();
@@ -174,6 +186,9 @@ public final class Breaker {
 		return this.unstoredOpening.get() == null && this.state.get() == State.CLOSED;
 	}
 
+	/**
+	 * Whether the open circuit breaker may let a trial job (probe) run now.
+	 */
 	public boolean isProbeDue() {
 		return this.probeDue;
 	}
@@ -194,6 +209,10 @@ public final class Breaker {
 		this.previouslyFailedProbeJob = (failedJobs.contains(jobId)) ? jobId : null;
 	}
 
+	/**
+	 * Whether this job is the node's latest trial job (probe), and had already failed
+	 * before that trial.
+	 */
 	boolean probeJobHadFailedBefore(UUID probe) {
 		return probe.equals(this.previouslyFailedProbeJob);
 	}
@@ -252,6 +271,10 @@ public final class Breaker {
 
 	}
 
+	/**
+	 * A trial job (probe) of the circuit breaker that this node is leaving to another
+	 * node: when it was planned, and since when this node has held back.
+	 */
 	private record DeferredProbe(Instant planned, Instant since) {
 
 	}

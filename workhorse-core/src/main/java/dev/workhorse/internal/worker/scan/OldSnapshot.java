@@ -33,6 +33,9 @@ public final class OldSnapshot {
 
 	private volatile ClockReading clock = new ClockReading(Instant.EPOCH, NodeClock.nanos());
 
+	/**
+	 * Set how many index entries of ended attempts vacuum cannot remove.
+	 */
 	public void updateDeadIndexEntries(long deadAttempts) {
 		this.deadIndexEntries = deadAttempts;
 	}
@@ -41,6 +44,9 @@ public final class OldSnapshot {
 		this.clock = new ClockReading(databaseTime, NodeClock.nanos());
 	}
 
+	/**
+	 * Whether a long transaction currently keeps vacuum from removing dead index entries.
+	 */
 	public boolean exists() {
 		return this.deadIndexEntries > 0;
 	}

@@ -15,7 +15,7 @@ import dev.workhorse.internal.loop.NodeClock;
  */
 public final class ScanOverlap {
 
-	/** Where a full scan begins. */
+	/** The timestamp from which a scan reads in order to cover the whole index. */
 	public static final Instant START = Instant.MIN;
 
 	/**
@@ -24,8 +24,16 @@ public final class ScanOverlap {
 	 */
 	public static final Duration LONG_OVERLAP_INTERVAL = Duration.ofSeconds(1);
 
+	/**
+	 * How far a scan reaches back before the time of the previous scan, to find rows that
+	 * were committed late.
+	 */
 	private static final Duration SHORT_OVERLAP = Duration.ofMillis(250);
 
+	/**
+	 * How far a scan reaches back once a second, to find rows that were committed much
+	 * later than their timestamp.
+	 */
 	private static final Duration LONG_OVERLAP = Duration.ofSeconds(10);
 
 	/**
@@ -42,8 +50,14 @@ public final class ScanOverlap {
 	 */
 	private Instant nextScanStart = START;
 
+	/**
+	 * Where the next scan that reaches back by {@code LONG_OVERLAP} begins.
+	 */
 	private Instant nextLongScanStart = START;
 
+	/**
+	 * When a scan last reached back by {@code LONG_OVERLAP}, by the {@link NodeClock}.
+	 */
 	private long lastLongScanAt = NodeClock.nanos();
 
 	private long lastFullScanAt = NodeClock.nanos();

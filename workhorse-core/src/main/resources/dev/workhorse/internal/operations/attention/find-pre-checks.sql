@@ -4,7 +4,8 @@
 -- Indexes: job_outcome_pending_idx, job_run_setback_idx, job_run_ready_idx, job_run_scheduled_idx, job_run_running_idx,
 -- event_pending_idx, follow_up_noted_idx, link_notice_noted_idx, job_waiter_check_idx, job_outcome_finished_idx.
 select
-  -- The views over these functions take 5 ms to plan. This session's own snapshot covers prepared transactions.
+  -- Call the functions directly, because PostgreSQL's views over them take 5 ms to plan. Prepared transactions need no
+  -- check of their own, because they also hold back this session's backend_xmin.
   greatest(
     (select max(greatest(age(backend_xid), age(backend_xmin))) from pg_stat_get_activity(null)),
     (select max(age(slot.xmin)) from pg_get_replication_slots() as slot)

@@ -1,5 +1,6 @@
--- Counts the work that was due before :before and is still not ready, by queue and type, and says whether any node is
--- live.
+-- Counts the overdue work that no node has made ready to be claimed, such as scheduled jobs, expired leases and
+-- undispatched events. It covers work that was due before :before, groups it by queue and type, and also says whether
+-- any node is live.
 -- Locks: none.
 -- Indexes: job_run_scheduled_idx, job_run_running_idx, job_run_pk, event_pending_idx, subscription_pk,
 -- follow_up_noted_idx, link_notice_noted_idx, job_waiter_check_idx, job_waiter_watched_idx, job_link_pk.

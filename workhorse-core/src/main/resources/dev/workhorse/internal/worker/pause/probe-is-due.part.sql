@@ -1,7 +1,7 @@
 -- A condition on a row of queue_control: the queue's circuit breaker is open, and its next trial job (probe) may start
--- now. The previous probe must have ended or lost its lease. That job is the first in the column probed, unless
--- end-probe.sql has moved it to returned_probe_id. If it has run for five minutes, it counts as hanging, and the next
--- probe may start anyway. Expects moment (at).
+-- now. The previous probe must have ended or lost its lease. Its job id is the first element of the array column
+-- probed, unless end-probe.sql has moved it to the column returned_probe_id. If it has run for five minutes, it counts
+-- as hanging, and the next probe may start anyway. The enclosing query must provide moment.at, the current time.
 -- Index: job_run_pk.
 (
   queue_control.probe_at <= moment.at

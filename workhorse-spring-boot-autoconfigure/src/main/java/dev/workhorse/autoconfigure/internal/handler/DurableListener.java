@@ -31,7 +31,8 @@ public record DurableListener(ResolvableType event, String jobType, String queue
 	private static final String TYPE_INFO = "com.fasterxml.jackson.annotation.JsonTypeInfo";
 
 	/**
-	 * Create the description of a handler method that is a durable listener.
+	 * Create the description of a {@link DurableEventListener} method, which handles
+	 * Spring application events in jobs.
 	 * @return the listener, {@code null} if the method is not a durable listener
 	 */
 	static @Nullable DurableListener of(Method method, Class<?> beanClass, JobHandlerMethod handler,

@@ -16,6 +16,10 @@ final class RollbackOnStopRule extends RollbackRuleAttribute {
 
 	private static final int NO_MATCH = -1;
 
+	/**
+	 * Spring applies the matching rollback rule with the lowest depth, so any other
+	 * matching rule wins against this depth.
+	 */
 	private static final int WEAKEST_MATCH_DEPTH = Integer.MAX_VALUE - 1;
 
 	RollbackOnStopRule() {

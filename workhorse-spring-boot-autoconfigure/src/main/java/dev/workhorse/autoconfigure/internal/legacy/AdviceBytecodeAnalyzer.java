@@ -74,11 +74,19 @@ final class AdviceBytecodeAnalyzer extends ClassVisitor {
 		}
 	}
 
+	/**
+	 * Guess whether an aspect's method lets a {@link SuspendExecution} pass without
+	 * treating it as a failure.
+	 */
 	static boolean letsWaitsPass(Method aspect) {
 		return new AdviceBytecodeAnalyzer(aspect.getDeclaringClass(), Type.getInternalName(aspect.getDeclaringClass()))
 			.letsWaitsPassIn(aspect.getName() + Type.getMethodDescriptor(aspect));
 	}
 
+	/**
+	 * Guess whether a method interceptor lets a {@link SuspendExecution} pass without
+	 * treating it as a failure.
+	 */
 	static boolean letsWaitsPass(Class<?> interceptor, String declaringClass) {
 		AdviceBytecodeAnalyzer code = new AdviceBytecodeAnalyzer(interceptor, declaringClass.replace('.', '/'));
 		// A lambda's class does not reveal which lambda of the declaring class it is, so
@@ -88,11 +96,15 @@ final class AdviceBytecodeAnalyzer extends ClassVisitor {
 				: code.letsWaitsPassIn(INTERCEPTOR_INVOKE_SIGNATURE);
 	}
 
+	/**
+	 * Guess whether the advice method with this signature lets a {@link SuspendExecution}
+	 * pass without treating it as a failure.
+	 */
 	private boolean letsWaitsPassIn(String method) {
-		// A class is plain if it calls proceed() itself, hands the join point to no other
-		// class or callback, and catches neither Throwable nor Error. For compatibility
-		// with earlier releases, this check ignores every catch in a method that has a
-		// try-with-resources.
+		// The class counts as harmless (classIsPlain) if it calls proceed() itself, hands
+		// the join point to no other class or callback, and catches neither Throwable nor
+		// Error. For compatibility with earlier releases, this check ignores every catch
+		// in a method that has a try-with-resources.
 		boolean classIsPlain = anyMethodMatches((body) -> body.proceeds) && !anyMethodMatches(
 				(body) -> body.passesJoinPointElsewhere() || (body.catchesErrors() && !body.triesWithResources));
 		return classIsPlain || anyMethodMatches((body) -> body.usesSuspendExecution)
@@ -173,6 +185,9 @@ final class AdviceBytecodeAnalyzer extends ClassVisitor {
 
 	}
 
+	/**
+	 * A method or lambda to which the analyzed code passes the AOP join point.
+	 */
 	private record Call(String owner, String method, boolean isCallback) {
 	}
 

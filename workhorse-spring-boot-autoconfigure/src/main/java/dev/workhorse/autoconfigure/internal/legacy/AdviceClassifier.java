@@ -27,6 +27,10 @@ public final class AdviceClassifier {
 
 	private final Map<Object, Boolean> letsWaitsPassCache = new ConcurrentHashMap<>();
 
+	/**
+	 * Guess whether an advice lets the {@link SuspendExecution} of a waiting handler pass
+	 * without treating it as a failure.
+	 */
 	public boolean letsWaitsPass(Advice advice, String name) {
 		if (advice instanceof AfterReturningAdvice || advice instanceof AbstractCacheInvoker
 				|| advice instanceof ExposeInvocationInterceptor) {

@@ -130,6 +130,10 @@ final class JsonShape {
 			.anyMatch((entry) -> paths.contains(entry.path()) && !other.valueCounts.containsKey(entry));
 	}
 
+	/**
+	 * The hash of a value's path in the JSON, and its JSON type, such as string or
+	 * number.
+	 */
 	private record PathAndKind(long path, String kind) {
 	}
 

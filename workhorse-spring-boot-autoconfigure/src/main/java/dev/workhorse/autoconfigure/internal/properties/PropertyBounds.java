@@ -17,6 +17,10 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
  */
 public final class PropertyBounds {
 
+	/**
+	 * The configuration property for each field name that the core's validation errors
+	 * use.
+	 */
 	private static final Map<String, Property> PROPERTIES_BY_FIELD = new HashMap<>();
 
 	static {
@@ -61,6 +65,10 @@ public final class PropertyBounds {
 		PROPERTIES_BY_FIELD.put(field, new Property(property, value));
 	}
 
+	/**
+	 * Run code that applies the settings, and report a value that is out of bounds under
+	 * the name of its configuration property.
+	 */
 	public <T> T withPropertyErrors(Supplier<T> configuration) {
 		try {
 			return configuration.get();
