@@ -12,26 +12,26 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class CrashHook {
 
-	private static final ThreadLocal<@Nullable CrashHook> OF_THREAD = new ThreadLocal<>();
+	private static final ThreadLocal<@Nullable CrashHook> HOOK_OF_THREAD = new ThreadLocal<>();
 
 	/**
 	 * The hook that a test has installed on the current thread, or {@code null}.
 	 */
 	public static @Nullable CrashHook ofThread() {
-		return OF_THREAD.get();
+		return HOOK_OF_THREAD.get();
 	}
 
 	/**
 	 * Apply this hook to the jobs that the given code runs on this thread.
 	 */
 	public final int runWithHookInstalled(IntSupplier work) {
-		CrashHook outer = OF_THREAD.get();
-		OF_THREAD.set(this);
+		CrashHook outer = HOOK_OF_THREAD.get();
+		HOOK_OF_THREAD.set(this);
 		try {
 			return work.getAsInt();
 		}
 		finally {
-			OF_THREAD.set(outer);
+			HOOK_OF_THREAD.set(outer);
 		}
 	}
 

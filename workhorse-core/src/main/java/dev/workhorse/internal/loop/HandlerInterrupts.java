@@ -16,7 +16,7 @@ public final class HandlerInterrupts {
 	 */
 	public static final HandlerInterrupts SHARED = new HandlerInterrupts();
 
-	private static final Duration RECENT_PERIOD = Duration.ofSeconds(30);
+	private static final Duration TIME_TO_REMEMBER_INTERRUPT = Duration.ofSeconds(30);
 
 	private final Map<Thread, Long> interruptedAt = new WeakHashMap<>();
 
@@ -35,7 +35,7 @@ public final class HandlerInterrupts {
 	public synchronized boolean hasRecentInterrupt() {
 		long now = NodeClock.nanos();
 		this.interruptedAt.entrySet()
-			.removeIf((each) -> now - each.getValue() > RECENT_PERIOD.toNanos()
+			.removeIf((each) -> now - each.getValue() > TIME_TO_REMEMBER_INTERRUPT.toNanos()
 					&& !(each.getKey().isAlive() && each.getKey().isInterrupted()));
 		return !this.interruptedAt.isEmpty();
 	}

@@ -36,7 +36,7 @@ public abstract class Loop {
 
 	private final OwnThread ownThread = new OwnThread(this);
 
-	private final HostedRounds hosted = new HostedRounds(this);
+	private final HostedRounds sharedThreadRunner = new HostedRounds(this);
 
 	/** When the next round begins; guarded by this object's monitor. */
 	private long next;
@@ -49,7 +49,7 @@ public abstract class Loop {
 	 */
 	private volatile boolean abandoned;
 
-	private UnaryOperator<Duration> waits = UnaryOperator.identity();
+	private UnaryOperator<Duration> delayAdjuster = UnaryOperator.identity();
 
 	/** The number of finished iterations; guarded by this object's monitor. */
 	private long rounds;
@@ -83,7 +83,7 @@ public abstract class Loop {
 	 * on a thread of its own. Call this method before the start.
 	 */
 	public final synchronized void runOn(LoopHost host) {
-		this.hosted.setHost(host);
+		this.sharedThreadRunner.setHost(host);
 	}
 
 	/**
@@ -91,7 +91,7 @@ public abstract class Loop {
 	 * one, for example to slow an idle loop down. Call this method before the start.
 	 */
 	public final void adjustWaits(UnaryOperator<Duration> waits) {
-		this.waits = waits;
+		this.delayAdjuster = waits;
 	}
 
 	/**
@@ -111,8 +111,8 @@ public abstract class Loop {
 		this.abandoned = false;
 		this.health.reset();
 		this.next = System.nanoTime() + nanos(delay);
-		if (this.hosted.hasHost()) {
-			this.hosted.schedule();
+		if (this.sharedThreadRunner.hasHost()) {
+			this.sharedThreadRunner.schedule();
 		}
 		else {
 			this.ownThread.start(this.name, isDaemon());
@@ -144,7 +144,7 @@ public abstract class Loop {
 		if (time - this.next < 0) {
 			this.next = time;
 			notifyAll();
-			this.hosted.rescheduleIfWaiting();
+			this.sharedThreadRunner.rescheduleIfWaiting();
 		}
 	}
 
@@ -176,7 +176,7 @@ public abstract class Loop {
 	 * succeeding; negative if none is due.
 	 */
 	public final synchronized Duration overdue() {
-		long due = (this.hosted.isInRound() || isFailing()) ? this.hosted.roundDueNanos() : this.next;
+		long due = (this.sharedThreadRunner.isInRound() || isFailing()) ? this.sharedThreadRunner.roundDueNanos() : this.next;
 		return Duration.ofNanos(System.nanoTime() - due);
 	}
 
@@ -216,7 +216,7 @@ public abstract class Loop {
 	public void stop(long deadline) {
 		Deadline end = Deadline.at(deadline);
 		stop();
-		this.hosted.awaitEnd(end);
+		this.sharedThreadRunner.awaitEnd(end);
 		this.ownThread.awaitEnd(end);
 	}
 
@@ -253,9 +253,9 @@ public abstract class Loop {
 	private long tryRound() {
 		this.health.beginRound();
 		try {
-			long wait = nanos(this.waits.apply(round()));
+			long wait = nanos(this.delayAdjuster.apply(round()));
 			if (isFailing()) {
-				this.logger.info("{} has recovered", title());
+				this.logger.info("{} has recovered", nameForLog());
 				this.health.reset();
 			}
 			return wait;
@@ -272,7 +272,7 @@ public abstract class Loop {
 	private void logOnce(Throwable failure) {
 		try {
 			if (this.running && !this.health.isFailureLogged()) {
-				DatabaseFailure.log(this.logger, title() + " failed; retrying until it succeeds", failure);
+				DatabaseFailure.log(this.logger, nameForLog() + " failed; retrying until it succeeds", failure);
 				this.health.onFailureLogged();
 			}
 		}
@@ -300,12 +300,12 @@ public abstract class Loop {
 			}
 		}
 		catch (RuntimeException | Error ex) {
-			this.logger.info("{} could not finish its work: {}", title(), DatabaseFailure.cause(ex));
+			this.logger.info("{} could not finish its work: {}", nameForLog(), DatabaseFailure.cause(ex));
 		}
 	}
 
-	private synchronized String title() {
-		return StringUtils.capitalize(this.hosted.describe(this.name));
+	private synchronized String nameForLog() {
+		return StringUtils.capitalize(this.sharedThreadRunner.describe(this.name));
 	}
 
 }

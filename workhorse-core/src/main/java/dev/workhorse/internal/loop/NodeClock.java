@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeClock {
 
-	private static volatile long advanced;
+	private static volatile long nanosAddedByTests;
 
 	/**
 	 * The clock's reading while a test has stopped it; otherwise {@code null}.
@@ -28,14 +28,14 @@ public final class NodeClock {
 	 */
 	public static long nanos() {
 		AtomicLong still = frozen;
-		return ((still != null) ? still.incrementAndGet() : System.nanoTime()) + advanced;
+		return ((still != null) ? still.incrementAndGet() : System.nanoTime()) + nanosAddedByTests;
 	}
 
 	/**
 	 * The time as if the clock had never been stopped.
 	 */
 	static long runningNanos() {
-		return System.nanoTime() + advanced;
+		return System.nanoTime() + nanosAddedByTests;
 	}
 
 	/**
@@ -45,7 +45,7 @@ public final class NodeClock {
 		if (time.isNegative()) {
 			throw new IllegalArgumentException("The node's clock cannot go back: " + time);
 		}
-		advanced += time.toNanos();
+		nanosAddedByTests += time.toNanos();
 	}
 
 	/**

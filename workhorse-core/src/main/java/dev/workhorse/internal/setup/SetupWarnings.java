@@ -144,7 +144,7 @@ public final class SetupWarnings {
 			if (!LoggerFactory.getLogger(warning.loggerName()).isWarnEnabled()) {
 				continue;
 			}
-			List<String> all = texts(warning).distinct().toList();
+			List<String> all = textsFromAllSources(warning).distinct().toList();
 			all.stream().limit(MAX_LISTED_PER_KIND).forEach((text) -> entries.add(new Entry(warning.label(), text)));
 			if (all.size() > MAX_LISTED_PER_KIND) {
 				entries.add(new Entry(warning.label(), "The log has " + (all.size() - MAX_LISTED_PER_KIND) + " more."));
@@ -153,12 +153,12 @@ public final class SetupWarnings {
 		return entries;
 	}
 
-	private Stream<String> texts(SetupWarning warning) {
-		return Stream.concat(Stream.concat(ownTexts(warning).stream(), jvmWideTexts(warning)),
-				this.includedCollectors.stream().flatMap((other) -> other.texts(warning)));
+	private Stream<String> textsFromAllSources(SetupWarning warning) {
+		return Stream.concat(Stream.concat(textsReportedHere(warning).stream(), jvmWideTexts(warning)),
+				this.includedCollectors.stream().flatMap((other) -> other.textsFromAllSources(warning)));
 	}
 
-	private synchronized List<String> ownTexts(SetupWarning warning) {
+	private synchronized List<String> textsReportedHere(SetupWarning warning) {
 		return List.copyOf(this.textsByKindAndSubject.getOrDefault(warning, Map.of()).values());
 	}
 

@@ -22,7 +22,7 @@ import org.springframework.validation.ObjectError;
  */
 public final class Violations {
 
-	private static final int MAX_LISTED = 100;
+	private static final int MAX_LISTED_VIOLATIONS = 100;
 
 	private final List<Violation> listed = new ArrayList<>();
 
@@ -75,7 +75,7 @@ public final class Violations {
 		Errors errors = new PayloadErrors(value);
 		this.validator.accept(value, errors);
 		this.count += errors.getErrorCount();
-		if (this.listed.size() < MAX_LISTED) {
+		if (this.listed.size() < MAX_LISTED_VIOLATIONS) {
 			String prefix = (path.isEmpty()) ? "" : path + ".";
 			for (ObjectError error : errors.getAllErrors()) {
 				this.listed

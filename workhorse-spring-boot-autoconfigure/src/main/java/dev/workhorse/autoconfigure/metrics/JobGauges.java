@@ -59,7 +59,7 @@ final class JobGauges {
 
 	private final Gauge pausedQueues;
 
-	private final Gauge pausedUntil;
+	private final Gauge queuePauseEndTimes;
 
 	private final Gauge liveNodes;
 
@@ -106,7 +106,7 @@ final class JobGauges {
 		this.pausedQueues = new Gauge(
 				MultiGauge.builder("workhorse.paused").description("1 while the queue is paused by this source"),
 				registry);
-		this.pausedUntil = new Gauge(MultiGauge.builder("workhorse.paused.until")
+		this.queuePauseEndTimes = new Gauge(MultiGauge.builder("workhorse.paused.until")
 			.description("When a paused queue resumes or probes next, since the epoch; 0 if neither is planned")
 			.baseUnit("seconds"), registry);
 		this.countsCapped = new Gauge(MultiGauge.builder("workhorse.capped")
@@ -225,7 +225,7 @@ final class JobGauges {
 			}
 		}
 		this.pausedQueues.update(paused);
-		this.pausedUntil.update(until);
+		this.queuePauseEndTimes.update(until);
 	}
 
 	/**

@@ -160,7 +160,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 		this.closed = true;
 	}
 
-	synchronized boolean isDecided() {
+	synchronized boolean hasResult() {
 		return this.hasResult;
 	}
 

@@ -15,7 +15,7 @@ import dev.workhorse.internal.worker.recording.ResultRecorder;
  */
 final class BatchResults {
 
-	private static final Duration FULL_RECORDER_POLL_INTERVAL = Duration.ofMillis(5);
+	private static final Duration RESULT_BUFFER_RECHECK_INTERVAL = Duration.ofMillis(5);
 
 	private final BatchBudget budget;
 
@@ -23,9 +23,9 @@ final class BatchResults {
 
 	private final long start = NodeClock.nanos();
 
-	private long keptBytes;
+	private long resultBytesInMemory;
 
-	private int keptResults;
+	private int resultCountInMemory;
 
 	BatchResults(BatchBudget budget, ResultRecorder recorder) {
 		this.budget = budget;
@@ -38,11 +38,11 @@ final class BatchResults {
 	 * @return whether it fits
 	 */
 	synchronized boolean tryReserveMemory(String result) {
-		if (this.keptResults > 0 && this.keptBytes + result.length() > this.budget.maxResultBytes()) {
+		if (this.resultCountInMemory > 0 && this.resultBytesInMemory + result.length() > this.budget.maxResultBytes()) {
 			return false;
 		}
-		this.keptBytes += result.length();
-		this.keptResults++;
+		this.resultBytesInMemory += result.length();
+		this.resultCountInMemory++;
 		return true;
 	}
 
@@ -56,7 +56,7 @@ final class BatchResults {
 			this.recorder.record(AttemptResult.succeeded(attempt, result, duration()));
 		}
 		while (this.recorder.isByteLimitReached() && !Thread.currentThread().isInterrupted()) {
-			LockSupport.parkNanos(FULL_RECORDER_POLL_INTERVAL.toNanos());
+			LockSupport.parkNanos(RESULT_BUFFER_RECHECK_INTERVAL.toNanos());
 		}
 	}
 
@@ -65,19 +65,19 @@ final class BatchResults {
 	 * before its transaction commits. Later batches are made small enough.
 	 */
 	synchronized InvalidRequestException resultTooLargeError(String result) {
-		this.budget.resultsOverflowed(this.keptResults);
+		this.budget.resultsOverflowed(this.resultCountInMemory);
 		return new InvalidRequestException("result",
 				"within the %,d bytes that one transaction of a batch can return on this heap (lower 'batch', or return less)"
 					.formatted(this.budget.maxResultBytes()),
-				"%,d bytes after %,d".formatted(result.length(), this.keptBytes));
+				"%,d bytes after %,d".formatted(result.length(), this.resultBytesInMemory));
 	}
 
 	/**
 	 * Tell the budget how large the results of this call were.
 	 */
 	synchronized void reportSizesToBudget() {
-		if (this.keptResults > 0) {
-			this.budget.adaptToResultSize(this.keptResults, this.keptBytes);
+		if (this.resultCountInMemory > 0) {
+			this.budget.adaptToResultSize(this.resultCountInMemory, this.resultBytesInMemory);
 		}
 	}
 
