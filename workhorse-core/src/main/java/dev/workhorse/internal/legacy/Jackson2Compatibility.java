@@ -94,7 +94,8 @@ public final class Jackson2Compatibility extends BeanDeserializerModifier {
 	public ObjectMapper writingLikeJackson3(ObjectMapper mapper) {
 		SimpleModule writers = new SimpleModule("workhorse-jackson3-writers")
 			.addSerializer(Year.class, serializerWritingAs(Year::getValue))
-			.addSerializer(Locale.class, serializerWritingAs((locale) -> locale.equals(Locale.ROOT) ? "" : locale.toLanguageTag()))
+			.addSerializer(Locale.class,
+					serializerWritingAs((locale) -> locale.equals(Locale.ROOT) ? "" : locale.toLanguageTag()))
 			.addSerializer(java.sql.Date.class, DateSerializer.instance);
 		if (this.monthsAreNames) {
 			writers.addSerializer(Month.class, new MonthWriter());
@@ -129,7 +130,8 @@ public final class Jackson2Compatibility extends BeanDeserializerModifier {
 
 		@Override
 		public JsonSerializer<Month> createContextual(SerializerProvider context, @Nullable BeanProperty property) {
-			return (writesMonthAsIndex(context.getConfig(), property)) ? serializerWritingAs((month) -> month.getValue() - 1) : this;
+			return (writesMonthAsIndex(context.getConfig(), property))
+					? serializerWritingAs((month) -> month.getValue() - 1) : this;
 		}
 
 		@Override

@@ -38,8 +38,8 @@ public final class LinkChecker {
 
 	/**
 	 * The max number of prerequisite links that one check reads, and of dependents that
-	 * it schedules for a check. It must exceed {@link #MAX_DEPENDENTS_PER_CHECK}.
-	 * The ends of prerequisites are queued in the table {@code link_notice}. With a lower
+	 * it schedules for a check. It must exceed {@link #MAX_DEPENDENTS_PER_CHECK}. The
+	 * ends of prerequisites are queued in the table {@code link_notice}. With a lower
 	 * limit, a row whose dependents keep becoming blocked again could stay first in that
 	 * queue and starve the other rows.
 	 */

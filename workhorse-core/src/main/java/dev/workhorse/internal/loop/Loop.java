@@ -176,7 +176,8 @@ public abstract class Loop {
 	 * succeeding; negative if none is due.
 	 */
 	public final synchronized Duration overdue() {
-		long due = (this.sharedThreadRunner.isInRound() || isFailing()) ? this.sharedThreadRunner.roundDueNanos() : this.next;
+		long due = (this.sharedThreadRunner.isInRound() || isFailing()) ? this.sharedThreadRunner.roundDueNanos()
+				: this.next;
 		return Duration.ofNanos(System.nanoTime() - due);
 	}
 

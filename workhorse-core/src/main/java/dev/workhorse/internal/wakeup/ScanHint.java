@@ -70,8 +70,8 @@ public record ScanHint(Duration age, List<UUID> predecessors, boolean urgent) {
 	}
 
 	/**
-	 * Return a copy for jobs that have been due longer by the given time, up to {@link
-	 * #ANY_AGE}.
+	 * Return a copy for jobs that have been due longer by the given time, up to
+	 * {@link #ANY_AGE}.
 	 */
 	public ScanHint agedBy(Duration time) {
 		return new ScanHint(Collections.min(List.of(this.age.plus(time), ANY_AGE)), this.predecessors, this.urgent);

@@ -71,7 +71,8 @@ final class HeaderKeyOrigin implements KeyOrigin {
 	private static @Nullable KeyOrigin findInCurrentRequest(EnqueueKey key) {
 		RequestAttributes request = RequestContextHolder.getRequestAttributes();
 		try {
-			Object found = (request != null) ? request.getAttribute(REQUEST_ATTRIBUTE_NAME, RequestAttributes.SCOPE_REQUEST) : null;
+			Object found = (request != null)
+					? request.getAttribute(REQUEST_ATTRIBUTE_NAME, RequestAttributes.SCOPE_REQUEST) : null;
 			return (found instanceof HeaderKeyOrigin origin && origin.key.value().equals(key.value())) ? origin : null;
 		}
 		catch (IllegalStateException ex) {

@@ -146,7 +146,8 @@ final class StatementFunction {
 		String run = this.returnsRows
 				? "for %s in\n%s\nloop return next; end loop;".formatted(joinOutputColumns((column) -> ""), sql)
 				: sql + ";\nget diagnostics out_0 = row_count; return next;";
-		String settings = BACKGROUND_WORK_DIRECTORIES.matcher(this.statement.path()).find() ? WORKER_PLANNER_SETTINGS : "";
+		String settings = BACKGROUND_WORK_DIRECTORIES.matcher(this.statement.path()).find() ? WORKER_PLANNER_SETTINGS
+				: "";
 		return new GeneratedFunction(
 				names.generatedFunctionName(name()) + signature() + " language plpgsql " + settings,
 				"#variable_conflict use_column\nbegin\n" + locks + run + "\nend");

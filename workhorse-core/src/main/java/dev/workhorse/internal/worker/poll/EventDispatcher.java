@@ -23,7 +23,8 @@ public final class EventDispatcher extends Loop {
 
 	/**
 	 * The maximum number of events that one statement turns into jobs. Together with
-	 * {@link #MAX_SUBSCRIBERS_PER_DISPATCH}, it limits how many payloads the statement copies.
+	 * {@link #MAX_SUBSCRIBERS_PER_DISPATCH}, it limits how many payloads the statement
+	 * copies.
 	 */
 	private static final int MAX_EVENTS_PER_STATEMENT = 20;
 
