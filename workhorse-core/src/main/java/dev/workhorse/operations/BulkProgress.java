@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The number of jobs that a prepared {@link BulkAction} has selected, and its progress.
- * Do not implement this interface: later versions may add methods.
+ * The progress of a prepared {@link BulkAction}: how many jobs it has selected, and how
+ * many of them it has handled. Do not implement this interface: later versions may add
+ * methods.
  */
 public interface BulkProgress {
 
@@ -75,9 +76,9 @@ public interface BulkProgress {
 
 	/**
 	 * Count the jobs that were found but not selected, because the action does not apply
-	 * to them, such as sleeping jobs in a reschedule. Unless the search names ids or a
-	 * parent, an action on live jobs counts only live jobs, and an action on dead letters
-	 * only dead letters.
+	 * to them, such as sleeping jobs in a reschedule. The count covers only unfinished
+	 * jobs if the action is for unfinished jobs, and only dead letters if it is for dead
+	 * letters. If the search names job ids or a parent, it covers jobs in any state.
 	 * @return the count if the action was just prepared, and otherwise 0; always 0 for an
 	 * erasure
 	 */

@@ -38,6 +38,10 @@ final class DeprecatedOverloads {
 		}
 	}
 
+	/**
+	 * Identifies a call of a deprecated overload, to detect recursion: the instance, the
+	 * method name, and the argument that the call acts on, such as a job id.
+	 */
 	private record Call(Jobs jobs, String method, Object target) {
 	}
 

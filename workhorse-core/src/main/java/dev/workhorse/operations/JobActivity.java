@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param from when the first minute began
  * @param total the counts of all queues together
  * @param queues the counts of each queue
- * @param requests the hour's request counts by key mode and outcome
+ * @param requests the number of enqueue requests in the hour, by how they used their key
+ * (such as idempotency or debounce) and then by outcome
  */
 public record JobActivity(Instant from, Minutes total, Map<String, Minutes> queues,
 		Map<String, Map<String, Long>> requests) {

@@ -6,7 +6,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A step of a durable handler: something it has done, or waits for.
+ * A named piece of work that a handler has completed, or something that it waits for. A
+ * durable handler stores these steps, so that it can resume after a wait or a crash.
  *
  * @param name the name of the step
  * @param kind {@code checkpoint}, {@code child}, {@code sleep}, {@code event} or

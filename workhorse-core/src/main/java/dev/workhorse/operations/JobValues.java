@@ -56,7 +56,7 @@ final class JobValues {
 	 * @param progress the progress
 	 * @param errors the errors
 	 * @param redrivenAs the jobs that run it again
-	 * @param newerJob the newer job
+	 * @param newerJob the newer job that has taken over this job's key
 	 * @param key the key
 	 */
 	record Details(UUID id, String queue, String type, JobState state, int priority, int attempt, int maxAttempts,

@@ -8,13 +8,15 @@ import dev.workhorse.KeyMode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The job that holds a key, and the outcome that each kind of request would get now.
+ * The job that holds a key, such as an idempotency key, and the outcome that a new
+ * enqueue request with that key would get now.
  *
- * @param scope the scope
+ * @param scope the namespace of the key
  * @param preview a shortened form of the key that is safe to display
  * @param digest the first 12 hex characters of the hash
  * @param holder the job that holds the key, {@code null} if it is free
- * @param forecasts what a request would get, by its mode
+ * @param forecasts the predicted outcome for each way of using the key, such as
+ * idempotency or debouncing
  */
 public record KeyExplanation(String scope, String preview, String digest, @Nullable Holder holder,
 		Map<KeyMode, Forecast> forecasts) {

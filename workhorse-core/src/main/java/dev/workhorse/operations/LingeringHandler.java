@@ -18,7 +18,8 @@ public interface LingeringHandler {
 	UUID jobId();
 
 	/**
-	 * Return the queue whose limits the handler counts against.
+	 * Return the job's queue. The handler counts against its concurrency limits for as
+	 * long as it runs.
 	 * @return the queue
 	 */
 	String queue();
@@ -37,8 +38,9 @@ public interface LingeringHandler {
 
 	/**
 	 * Return why the attempt ended.
-	 * @return {@code superseded}, {@code timed-out}, {@code stopped}, {@code erased} or
-	 * {@code lease-lost}
+	 * @return {@code superseded} (a newer job replaced it), {@code timed-out},
+	 * {@code stopped} (by a shutdown or an abort), {@code erased} (the job's data was
+	 * erased) or {@code lease-lost}
 	 */
 	String cause();
 

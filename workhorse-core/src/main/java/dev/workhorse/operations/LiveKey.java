@@ -6,11 +6,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The metadata of a key that is in use. The raw key is not stored.
+ * The metadata of a key, such as an idempotency key, that a job has reserved. The raw key
+ * is not stored.
  *
- * @param scope the scope of an enqueue key, {@code null} for a {@code Conductor} key
- * @param preview a shortened form of the key that is safe to display, {@code null} for a
- * time slot without a dedupe key
+ * @param scope the namespace of the key, {@code null} for a key that was passed to the
+ * {@code Conductor} API
+ * @param preview a shortened form of the key that is safe to display, {@code null} if the
+ * job was throttled or debounced per fixed time interval, and the caller gave no key
  * @param digest the first 12 hex characters of the stored hash
  * @param mode how the key is used, such as {@code idempotency} or
  * {@code while-unfinished}

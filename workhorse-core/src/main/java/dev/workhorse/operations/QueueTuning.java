@@ -36,18 +36,20 @@ public interface QueueTuning {
 	QueueLimits effective();
 
 	/**
-	 * The last 20 overrides and resets, newest first.
+	 * The last 20 times that an operator overrode or reset the queue's limits, newest
+	 * first.
 	 * @return the changes
 	 */
 	List<Change> changes();
 
 	/**
-	 * One change of a queue's limits by an operator: an override or a reset.
+	 * An entry in the history of a queue's concurrency and rate limits: an operator
+	 * either overrode the configured limits, or restored them.
 	 */
 	interface Change {
 
 		/**
-		 * When the change was made.
+		 * When the operator changed the queue's limits.
 		 * @return the time
 		 */
 		Instant at();

@@ -19,10 +19,16 @@ public enum RecoveryObstacle implements Labeled {
 	SCHEDULE_CHANGED(
 			"its recurring job has another type or payload now; dismiss it, and run the recurring job instead"),
 
-	/** The job needs a child that was dismissed. */
+	/**
+	 * The job needs the result of a failed child job that an operator has dismissed
+	 * (hidden from the dead letters).
+	 */
 	CHILD_DISMISSED("it needs a child that was dismissed; retry that child by its id"),
 
-	/** The job needs a child that was cancelled, removed, erased or redriven. */
+	/**
+	 * The job needs the result of a child job that was cancelled, deleted or run again as
+	 * a new job (redriven), or whose data was erased.
+	 */
 	CHILD_LOST("it needs a child that was cancelled, removed, erased or redriven; "
 			+ "dismiss it, or redrive it, which repeats all steps and children"),
 

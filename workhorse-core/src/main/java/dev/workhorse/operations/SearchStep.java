@@ -5,20 +5,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of one bounded step of a search. Do not implement this interface: later
- * versions may add methods.
+ * One page of search results. Each page, called a step, scans a limited number of jobs.
+ * Do not implement this interface: later versions may add methods.
  */
 public interface SearchStep {
 
 	/**
-	 * The jobs that this step found, in the order of the search. Later steps may find
-	 * more even if it found none.
+	 * The jobs on this page of results, in the order of the search. Later pages may have
+	 * more even if this one is empty.
 	 * @return the jobs
 	 */
 	List<SearchHit> hits();
 
 	/**
-	 * The cursor for the next step.
+	 * The cursor for the next page (step) of the search.
 	 * @return the cursor, or {@code null} if the search is complete
 	 */
 	@Nullable String next();

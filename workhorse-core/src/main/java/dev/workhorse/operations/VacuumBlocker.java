@@ -16,12 +16,18 @@ import java.time.Instant;
  * seconds, and a job that is committed even later is found by the next full scan. In a
  * queue with limits, a notification makes that full scan happen sooner.
  * <p>
- * Some work still reads the dead rows, in addition to what the manual lists: claims with
- * a total limit while an old job runs, claims in a backlog of jobs with and without a
- * concurrency key, claims of a priority that the node has not seen, claims behind a
- * lingering handler, cancelling children, heartbeats, and polls for one lease after a
- * node has died. Replacing a job, cancelling it and {@code runNow} also read the dead
- * rows if the tables were nearly empty when they were last analyzed.
+ * Besides the cases that the manual lists, this work still reads the dead rows:
+ * <ul>
+ * <li>claims in a queue with a concurrency limit across all nodes, while an old job runs
+ * <li>claims in a backlog that mixes jobs with and without a concurrency key
+ * <li>claims of a priority that the node has not seen before
+ * <li>claims of jobs that wait for a handler that has outlived its attempt
+ * <li>cancelling child jobs, and heartbeats
+ * <li>polls, for one lease duration after a node has died
+ * </ul>
+ * <p>
+ * Replacing a job, cancelling it and {@code runNow} also read the dead rows if the
+ * tables were nearly empty when they were last analyzed.
  */
 public interface VacuumBlocker {
 

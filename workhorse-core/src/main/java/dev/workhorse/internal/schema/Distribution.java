@@ -8,8 +8,8 @@ import dev.workhorse.internal.sql.DistributedSchemas;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Detects whether Citus distributes a job store. Without the Citus module, the normal
- * statements would accept and run jobs there, but fail to record their results.
+ * Detects whether Citus distributes a job store. Without Workhorse's module for Citus, a
+ * node would accept and run jobs in such a store, but fail to record their results.
  */
 public final class Distribution {
 
@@ -30,15 +30,16 @@ public final class Distribution {
 	}
 
 	/**
-	 * Return the Citus module if it is installed and the schema needs it.
+	 * Return Workhorse's optional module for Citus, if it is installed and Citus
+	 * distributes the schema.
 	 */
 	static Optional<DistributedSchemas> citusModuleFor(JdbcTemplate jdbc, String schema) {
 		return DistributedSchemas.INSTALLED.filter((module) -> isDistributed(jdbc, schema));
 	}
 
 	/**
-	 * Refuse a schema that Citus distributes while the Citus module is missing, or whose
-	 * tables Citus manages individually.
+	 * Throw if Citus distributes the schema but Workhorse's module for Citus is missing,
+	 * or if Citus manages single tables of the schema instead of the schema as a whole.
 	 */
 	static void requireSupportedCitusSetup(JdbcTemplate jdbc, String schema) {
 		if (!catalogTableExists(jdbc, "pg_dist_partition")) {

@@ -17,6 +17,9 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 @FunctionalInterface
 interface SchemaTransaction {
 
+	/**
+	 * Run the statements of this transaction, and commit them if they are to be kept.
+	 */
 	void work(Connection connection, JdbcTemplate jdbc) throws SQLException, ChangelogException;
 
 	static void run(DataSource dataSource, SchemaTransaction transaction) throws SQLException, ChangelogException {

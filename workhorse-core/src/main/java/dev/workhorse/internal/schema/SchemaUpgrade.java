@@ -36,7 +36,8 @@ final class SchemaUpgrade {
 	private static final Duration RETRY_PAUSE = Duration.ofSeconds(3);
 
 	/**
-	 * The max tries for one file, which take about ten minutes with their pauses.
+	 * How often to try to apply one upgrade script before giving up. With the pauses
+	 * between them, these tries take about ten minutes.
 	 */
 	private static final int MAX_TRIES_PER_FILE = 170;
 
@@ -112,8 +113,9 @@ final class SchemaUpgrade {
 	}
 
 	/**
-	 * Wait for any commit of a killed node that the server is still finishing. Until
-	 * then, Liquibase would not see that node's last change set or its lock.
+	 * If a node was killed while it upgraded the schema, PostgreSQL may still be
+	 * finishing its last commit. Wait for that commit, because until then Liquibase would
+	 * not see that node's last change set or its lock.
 	 */
 	private void awaitCommitOfKilledNode(Tables tables) throws SQLException, ChangelogException {
 		SchemaTransaction.run(this.dataSource, (connection, jdbc) -> {
@@ -132,10 +134,10 @@ final class SchemaUpgrade {
 	}
 
 	/**
-	 * Limit how long a change waits for a table lock. First wait, without a limit, for
-	 * autovacuum and for an index build of a killed node. That first wait blocks no
-	 * requests, and is needed because autovacuum yields only to a session that waits for
-	 * more than a second.
+	 * Set a short lock timeout for a schema change. Before that, wait without a timeout
+	 * for autovacuum, and for any index build that a killed node left running. This wait
+	 * blocks no application queries. It is needed because autovacuum gives up its lock
+	 * only to a session that has waited for more than a second.
 	 */
 	private void limitLockWaits(Connection connection, boolean inTransaction) {
 		JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));

@@ -48,8 +48,9 @@ public final class AttemptTransactions {
 	}
 
 	/**
-	 * Tag the current transaction with an advisory lock as the one that will record the
-	 * attempt's result.
+	 * Take an advisory lock that identifies the attempt in the current transaction, which
+	 * will record the attempt's result. Other nodes use the lock to find and terminate
+	 * this transaction.
 	 * @throws LeaseLostException if the attempt has lost its lease
 	 */
 	public void tagHandlerTransaction(Lease lease) {

@@ -5,9 +5,10 @@ import java.util.List;
 import dev.workhorse.internal.durable.Lease;
 
 /**
- * Rolls back the transaction of a handler, because an item of its batch has failed, a
- * lease is lost, or another session may be waiting for the transaction. The jobs that did
- * not cause the rollback are put back into their queue.
+ * Thrown to roll back the transaction of a handler, because a job of its batch has
+ * failed, a lease is lost, or another database session may be waiting for the
+ * transaction's locks. The jobs that did not cause the rollback are put back into their
+ * queue.
  */
 public final class AttemptsRollback extends RuntimeException {
 

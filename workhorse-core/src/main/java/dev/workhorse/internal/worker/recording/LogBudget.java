@@ -16,24 +16,41 @@ import dev.workhorse.internal.loop.NodeClock;
  */
 final class LogBudget {
 
+	/**
+	 * The period for which log lines are counted against the total limit, and after which
+	 * the suppressed lines are summarized.
+	 */
 	static final Duration WINDOW = Duration.ofMinutes(1);
 
 	static final int MAX_LINES_PER_WINDOW = 30;
 
 	static final int MAX_SUMMARY_LINES = 10;
 
+	/**
+	 * The maximum number of topics (kinds of log message) to track. It is also the total
+	 * of lines per period up to which the first line of a new topic is still logged.
+	 */
 	static final int MAX_TOPICS = 1_000;
 
 	/**
-	 * After this time without a log line about a topic, its next line counts as a first
-	 * line again, and may exceed the usual limit on all lines.
+	 * After this time, a kind of log message (a topic) that has not been logged counts as
+	 * new again. The first line of a new topic is logged even if the usual limit on the
+	 * total number of lines is reached.
 	 */
 	private static final Duration FORGET_TOPIC_AFTER = Duration.ofHours(1);
 
+	/**
+	 * How many lines one kind of log message (a topic) may write per
+	 * {@code topicLimitPeriod}.
+	 */
 	private final int linesPerTopic;
 
 	private final Duration topicLimitPeriod;
 
+	/**
+	 * The recent line counts, by the kind of log message (topic) joined with the text
+	 * that tells its cases apart (variant), such as the fingerprint of an error.
+	 */
 	private final Map<String, TopicLineCount> lineCountsByTopicVariant = new LinkedHashMap<>() {
 
 		@Override
@@ -111,6 +128,10 @@ final class LogBudget {
 		return summaries;
 	}
 
+	/**
+	 * How many lines of one kind of log message were written since a time, given in
+	 * nanoseconds of the node's clock.
+	 */
 	private record TopicLineCount(long since, int lines) {
 	}
 

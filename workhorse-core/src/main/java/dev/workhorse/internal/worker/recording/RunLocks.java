@@ -17,6 +17,9 @@ import dev.workhorse.internal.sql.SqlStatement;
  */
 final class RunLocks {
 
+	/**
+	 * Tries to lock the {@code job_run} rows of attempts, without waiting.
+	 */
 	private static final SqlStatement TRY_LOCK_RUNS = SqlStatement.load(RunLocks.class, "try-lock-runs.sql");
 
 	/**
@@ -96,6 +99,10 @@ final class RunLocks {
 		return Boolean.TRUE.equals(this.jdbc.template().queryForObject(question, Boolean.class));
 	}
 
+	/**
+	 * An attempt whose {@code job_run} row could not be locked: because its lease is
+	 * {@code lost}, or else because another transaction has locked the row.
+	 */
 	private record FailedLock(Lease lease, boolean lost) {
 	}
 

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class UnstartedJobs {
 
+	/**
+	 * Puts claimed jobs whose handlers have not started back into their queue.
+	 */
 	private static final SqlStatement RELEASE_UNBEGUN = SqlStatement.load(UnstartedJobs.class, "release-unbegun.sql");
 
 	private final SchemaJdbc jdbc;
@@ -30,8 +33,8 @@ final class UnstartedJobs {
 
 	/**
 	 * Put the given unstarted jobs back into their queue, within the current transaction.
-	 * @return the endings of the released jobs. A job without an entry was skipped,
-	 * because its row is locked or its lease is lost.
+	 * @return for each job, whether it was put back or cancelled. A job without an entry
+	 * was skipped, because its row is locked or its lease is lost.
 	 */
 	Map<Lease, Ending> release(List<Lease> leases) {
 		Map<Lease, Ending> endings = new HashMap<>();
@@ -54,6 +57,10 @@ final class UnstartedJobs {
 		return Ending.Kind.RELEASED;
 	}
 
+	/**
+	 * A job that was put back into its queue, with any request to cancel or delete
+	 * (purge) it that arrived while it was claimed.
+	 */
 	private record Released(Lease lease, @Nullable String cancelRequest, @Nullable String purgeRequest) {
 
 		static Released read(ResultSet row, int index) throws SQLException {

@@ -2,7 +2,8 @@
 -- of their job_run rows. If the queue has more ready jobs, the function locks nothing and row_ids is null. busy says
 -- whether another claim had locked a concurrency key that has a job to start. The jobs in held_back are left out,
 -- because they must wait for a lingering handler (one that still runs after its attempt ended).
--- The claim must have no rate limit. key_capacity gets constant nulls for it, so that the planner drops that part.
+-- The claim must have no rate limit. The function key_capacity, which computes how many jobs a key may start, gets
+-- constant nulls as the rate limit, so that the planner removes its rate check.
 -- Locks the keys, then the job_run rows, and never waits. Indexes: job_run_ready_idx, job_run_holder_idx,
 -- job_run_order_idx, job_run_pk.
 -- This is a stored function because the jobs must be counted in a snapshot taken after their keys are locked.

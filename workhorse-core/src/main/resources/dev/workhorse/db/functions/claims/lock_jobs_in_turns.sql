@@ -1,10 +1,11 @@
 -- Selects and locks the jobs that a claim starts in a queue with limits per concurrency key, and returns the ctids of
 -- their job_run rows. It visits the keys round robin ("in turns"), beginning at the cursor start.
--- If search is not null, search_keys first looks for keys that are below their limits, and only those are visited.
--- report then has that function's JSON result for the Java caller. If the visit stopped after skipping max_skipped keys
--- that could start no job, the function also tries freed_keys: the keys whose jobs have just ended on this node.
--- early is true if the visit stopped before it had tried all keys that may have a job to start. See lock_next_keys for
--- the other results.
+-- If the parameter search is not null, the function search_keys first looks for keys that are below their limits, and
+-- only those are visited. The result report then has that function's JSON output for the Java caller. The visit gives
+-- up after max_skipped keys that could start no job. This function then also tries freed_keys: the keys whose jobs have
+-- just ended on this node.
+-- The result early is true if the visit stopped before it had tried all keys that may have a job to start. See
+-- lock_next_keys for the other results.
 -- Locks the keys, then the job_run rows, and never waits. Indexes: those of the functions that it calls.
 -- This is a stored function because the jobs must be counted in a snapshot taken after their keys are locked.
 create function workhorse.lock_jobs_in_turns(

@@ -1,8 +1,9 @@
 -- Advances the round-robin cursor over the concurrency keys of a queue by one step. The type of that cursor is called
--- "turn". Each rank (negated priority) is visited in two rounds: first the keys after turn.first_key, then the keys up
--- to it.
--- Returns the new position, with the type of the first ready job of its key. first_type is null if the step only moves
--- on to the next round or rank. Returns no row after the last rank.
+-- "turn". The cursor visits the priorities from the highest down, and stores each as a rank (the negated priority).
+-- Within a rank it wraps around in two rounds: first the keys that sort after its starting key, turn.first_key, then
+-- the keys up to that one.
+-- Returns the new position, and in first_type the job type of that key's first ready job. first_type is null if the
+-- step only moves on to the next round or rank. Returns no row after the last rank.
 -- If only_keys is not null, only those keys are visited, and they must be sorted. first_type is then also null for a
 -- key that has no job of the current rank.
 -- Locks nothing. Index: job_run_turn_idx.

@@ -1,7 +1,7 @@
 -- Returns all prerequisites of a dependent job, or the members of a group given its callback job, with their states, in
--- no particular order. The result is that of links_of, but this function is faster for a large group: it looks for a
--- replacement job (link_target) only for prerequisites that a newer request has superseded, or whose work another job
--- has taken over.
+-- no particular order. The function links_of returns the same states, but this one is faster for a large group: it
+-- looks up the job that now does a prerequisite's work only if a newer request has replaced the prerequisite, or
+-- another job has taken over its work.
 -- Locks nothing. Indexes: job_link_pk, job_waiter_pk, job_outcome_pk, job_run_pk, job_pk, job_event_pk.
 -- This is a stored function because it needs merge joins, which read each index in one pass instead of once for each
 -- job.

@@ -1,8 +1,8 @@
 -- Keeps dependencies between jobs resolvable when retention is about to delete the given jobs. A job may depend on an
 -- earlier job that failed or was replaced, and whose work one of the given jobs (its "successor") has taken over, as a
--- redrive or a newer request with the same key. Before that successor is deleted, the earlier job is updated so that
--- the chain stays intact: successor_succeeded is set if the work has succeeded, and otherwise newer_id moves on to the
--- next successor.
+-- new job that repeats it (a redrive) or as a newer request with the same key. Before that successor is deleted, the
+-- earlier job is updated so that the chain stays intact: if the work has succeeded, its job_outcome.successor_succeeded
+-- is set. Otherwise its job.newer_id, which points to the successor, is changed to the job that now does the work.
 -- Returns the jobs that may be deleted. These are the given jobs, except the successors of an earlier job that is
 -- locked and so could not be updated. One lookup first checks whether any of the jobs can have an earlier job, which
 -- keeps the usual case cheap.

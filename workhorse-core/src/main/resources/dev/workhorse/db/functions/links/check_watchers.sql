@@ -1,7 +1,7 @@
--- Checks up to max_waiters dependent jobs that were waiting for the given jobs, which have just ended. This is a
--- shortcut for check_waiters: it finds the dependents by the given ids and scans no index from its start, so dead
--- tuples do not slow it down. The link_notice rows, which report that those jobs have ended, stay for check_waiters to
--- delete.
+-- Checks up to max_waiters dependent jobs that were waiting for the given jobs, which have just ended. This is a faster
+-- alternative to the function check_waiters, which checks all dependents that are due: it finds the dependents by the
+-- given ids and scans no index from its start, so dead tuples do not slow it down. The link_notice rows, which report
+-- that those jobs have ended, stay for check_waiters to delete.
 -- Locks: as check_waiters does. Index: job_waiter_watched_idx.
 -- This is a stored function because each step must see the writes of the previous step. Also, with a single call, a
 -- node that freezes between statements cannot keep the lock.

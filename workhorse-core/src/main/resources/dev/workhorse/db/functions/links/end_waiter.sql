@@ -1,7 +1,7 @@
 -- Ends a dependent job that never ran, as failed or cancelled, because of its prerequisites or its deadline. A
 -- cancelled dependent gives up its key (such as an idempotency key), like any job that is cancelled before it starts.
 -- Locks: the caller has locked the job and its job_run row. Indexes: job_pk, job_run_pk.
--- This is a stored function because decide_waiter ends a dependent for three reasons.
+-- This is a stored function because the function decide_waiter needs it in three places.
 create function workhorse.end_waiter(of_waiter uuid, ending text, cause jsonb, moment timestamptz) returns void
 language plpgsql
 as $$

@@ -1,8 +1,8 @@
--- Returns the end of the retention of a job that fails at the given time without having run, for example because a
--- prerequisite failed. Null means the default retention. The retention comes from the job's handler on the most
--- recently started node that has one.
+-- Returns until when to keep a job that fails at the given time without having run, for example because a prerequisite
+-- failed. Null means the default retention. The retention comes from the job's handler on the most recently started
+-- node that has one.
 -- Locks nothing. Indexes: none; it scans worker, which is small.
--- This is a stored function because it is the counterpart of cancelled_until.
+-- This is a stored function to match the function cancelled_until, which does the same for cancelled jobs.
 create function workhorse.failed_until(job_type text, at timestamptz) returns timestamptz
 language sql stable
 as $$

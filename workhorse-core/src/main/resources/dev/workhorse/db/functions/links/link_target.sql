@@ -1,7 +1,9 @@
 -- Resolves a prerequisite of a dependent job. Returns the id and state of the job that now does the prerequisite's
--- work: the job itself, or the redrive or newer job that has taken over from it (see stand_in).
+-- work: the job itself, a new job that repeats it after a failure (a redrive), or a newer job that has replaced it (see
+-- the function stand_in).
 -- A job that a newer request superseded is reported as cancelled if no job that took over from it is known. The state
--- is null if the job was removed, unless bridge_successors has recorded that it succeeded.
+-- is null if the job was removed, unless its success was recorded before the removal (by the function
+-- bridge_successors).
 -- Locks nothing. Indexes: job_outcome_pk, job_run_pk.
 -- This is a stored function because dependency checks and lists of prerequisites must see the same state.
 create function workhorse.link_target(of_job uuid) returns table (id uuid, state text)

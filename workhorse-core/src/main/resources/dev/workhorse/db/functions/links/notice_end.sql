@@ -1,5 +1,6 @@
--- Trigger function that inserts a link_notice when a job that dependents are waiting for ends, so that check_waiters
--- checks those dependents. It fires when a job_run row with watched = true is deleted.
+-- Trigger function that reports the end of a job that other jobs (its dependents) are waiting for. It inserts a row
+-- into the table link_notice, which makes the function check_waiters check those dependents. It fires when a job_run
+-- row is deleted whose flag watched says that a dependent waits for it.
 -- Locks no existing row.
 -- This is a stored function because as a trigger it covers every statement that ends a job, including those of old
 -- nodes.

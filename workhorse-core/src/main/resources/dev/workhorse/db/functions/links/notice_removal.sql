@@ -1,6 +1,6 @@
--- Trigger function that cleans up after a dependent job or group callback is deleted. It schedules a check of the job's
--- row in job_waiter, the table of jobs that wait for other jobs, and check_waiters then deletes that row and its
--- job_link rows.
+-- Trigger function that cleans up after the deletion of a job that was enqueued to wait for other jobs. It marks the
+-- job's row in job_waiter, the table of such jobs, as due for a check. The function check_waiters then deletes that row
+-- and the job's dependencies in job_link.
 -- Locks the job_waiter row, and waits for it. Index: job_waiter_pk.
 -- This is a stored function because as a trigger it covers every statement that removes a job, including those of old
 -- nodes.

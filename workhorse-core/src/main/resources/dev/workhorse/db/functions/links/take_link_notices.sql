@@ -1,8 +1,9 @@
 -- Processes link_notice, which lists prerequisites that have ended: schedules a check of the dependent jobs that
 -- currently wait for ("watch") them. Handles up to max_rows notices and dependents, and ignores notices from before
 -- since. A notice is deleted once no dependent watches its job any more.
--- A notice with locked = true is about a job that a check found locked. That notice is processed only once the job is
--- unlocked, so that its dependents are not checked in vain meanwhile.
+-- A notice with locked = true reports instead that a dependency check could not finish, because another transaction had
+-- locked the job. That notice is processed only once the job is unlocked, so that its dependents are not checked in
+-- vain meanwhile.
 -- Locks the job_waiter rows, and skips locked ones.
 -- Indexes: link_notice_noted_idx, link_notice_pk, job_waiter_watched_idx, job_waiter_pk.
 -- This is a stored function because it gives a name to one step of check_waiters. It relies on the lock and the planner

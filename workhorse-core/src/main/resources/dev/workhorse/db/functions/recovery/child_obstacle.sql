@@ -3,8 +3,8 @@
 -- - child-lost: a child whose failure made the job fail was removed, cancelled or redriven as a new job, or its data
 --   was erased;
 -- - child-dismissed: an operator has dismissed a job that must be retried together with the dead letter;
--- - failure-job-open or compensated: a failure handler is unfinished or has undone steps (see failure_state), for the
---   dead letter or for a descendant that must be retried with it.
+-- - failure-job-open or compensated: a failure handler is unfinished or has undone steps (see the function
+--   failure_state), for the dead letter or for a descendant that must be retried with it.
 -- Dismissed jobs are allowed if with_dismissed is true. If named_job, the job that the operator asked to retry, is
 -- dismissed itself, then it and its dismissed descendants are allowed too.
 -- Locks nothing. Indexes: job_child_uq, job_pk, job_outcome_pk, checkpoint_pk, job_event_pk.

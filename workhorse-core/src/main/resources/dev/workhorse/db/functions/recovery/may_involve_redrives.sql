@@ -1,9 +1,9 @@
--- A cheap pre-check that returns whether any of the given jobs may be a redrive of a dead letter, or may have been
--- redriven. Redrives are rare, so the function scans all redrives instead of looking up each job. It stops and returns
--- true once it has read as many redrives as there are given jobs.
+-- A cheap pre-check that returns whether any of the given jobs may be a redrive (a new job that repeats a dead letter),
+-- or may be a dead letter that has one. Redrives are rare, so the function scans all redrives instead of looking up
+-- each job. It stops and returns true once it has read as many redrives as there are given jobs.
 -- Locks nothing. Index: job_redrive_request_uq.
--- This is a stored function because with_relatives and bridge_successors share it. It relies on the caller's planner
--- settings.
+-- This is a stored function because the functions with_relatives and bridge_successors both call it. It relies on the
+-- caller's planner settings.
 create function workhorse.may_involve_redrives(jobs uuid[]) returns boolean
 language plpgsql stable strict
 as $$

@@ -1,8 +1,8 @@
 -- Returns the next page of 1,000 dead letters before the cursor (before_at, before_id), latest first. It leaves out
 -- dead letters that an operator dismissed, that are already flagged as replaced by another job (taken_over), that
 -- failed before failed_from, or whose exception class cannot match error_filter.
--- closed is true if a redrive or a newer job has taken over from the dead letter. row_id is the ctid of the job_outcome
--- row, for callers that need the error.
+-- The column closed is true if the dead letter is not flagged yet, but was run again as a new job (redriven) or
+-- replaced by a newer job. row_id is the ctid of the job_outcome row, for callers that need the error.
 -- Locks nothing. Indexes: job_outcome_pending_idx, job_pk, job_event_pk.
 -- This is a stored function because counts, groups and maintenance must scan dead letters alike.
 create function workhorse.next_letters(

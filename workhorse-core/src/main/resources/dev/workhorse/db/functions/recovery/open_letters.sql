@@ -1,8 +1,9 @@
 -- Returns the latest max_letters open dead letters: those that were not dismissed, redriven or replaced by a newer job.
--- A null filter parameter is ignored. error_filter is applied only as far as error_may_match can, so the caller must
--- still apply error_matches.
--- The scan skips redriven or replaced dead letters that maintenance has not flagged yet, and gives up after 10 *
--- max_letters of them. If either limit was reached, a last row of nulls tells the caller that there may be more.
+-- A null filter parameter is ignored. error_filter is compared only with the exception class (error_may_match), which
+-- can let other errors through, so the caller must still make the exact check (error_matches).
+-- Background maintenance flags redriven and replaced dead letters, so that scans do not read them. This scan skips
+-- those that are not flagged yet, and gives up after 10 * max_letters of them. If either limit was reached, a last row
+-- of nulls tells the caller that there may be more.
 -- Locks nothing. Indexes: those of next_letters.
 -- This is a stored function because it loops, and counts, groups and issues must cover the same dead letters.
 create function workhorse.open_letters(

@@ -1,10 +1,11 @@
 -- Checks the preconditions for retrying or redriving a dead letter. Returns null if they are met, or else the reason:
 -- - erased: the job's data was blanked by an erasure of personal data;
--- - a result of failure_obstacle: a failure handler forbids it;
+-- - any reason that the function failure_obstacle returns: a failure handler (code that runs when a job fails
+--   permanently) is unfinished, has undone steps, or otherwise rules out another run;
 -- - parent-cancelled: the job should have been cancelled together with an ancestor (see is_abandoned);
 -- - schedule-changed: the job's recurring job now has another type or payload;
--- - possibly-outdated, only with in_bulk: a job with newer content may have run, because the recurring job was removed,
---   or because an earlier release of Workhorse dropped the job's key.
+-- - possibly-outdated, only if in_bulk says that many jobs are recovered at once: a job with newer content may have
+--   run, because the recurring job was removed, or because an earlier release of Workhorse dropped the job's key.
 -- For a child job, the last two are checked on its topmost ancestor, and only if that ancestor has failed.
 -- Locks nothing. Indexes: job_pk, job_outcome_pk, job_event_pk, recurring_job_pk.
 -- This is a stored function because single and bulk recovery must refuse the same jobs.

@@ -1,5 +1,6 @@
--- Returns the newer job that has replaced a dead letter, or null. Unlike the function successor, it ignores the dead
--- letter's own redrives, because an operator may redrive a single dead letter more than once.
+-- Returns the newer job that has replaced a dead letter, or null. New jobs that an operator created to repeat the dead
+-- letter (redrives) do not count here, as they do in the function successor, because an operator may redrive a single
+-- dead letter more than once.
 -- Locks nothing. Indexes: job_pk, job_outcome_pk, job_event_pk.
 -- This is a stored function because the views of a dead letter must name the same job as the error that refuses its
 -- redrive.

@@ -1,7 +1,7 @@
 -- Returns the job that has taken over the work of a failed job or of one of its failed ancestors, or null. That
--- successor is a redrive or a newer job. A dead letter that has a successor is no longer retried or redriven. If the
--- given job is itself a redrive, a newer request that took the key of the original dead letter also counts as its
--- successor.
+-- successor is a redrive (a new job that repeats a dead letter), or a newer job that has replaced the failed one. A
+-- dead letter that has a successor is no longer retried or redriven. If the given job is itself a redrive, a newer
+-- request that took the key of the original dead letter also counts as its successor.
 -- Locks nothing. Indexes: job_pk, job_outcome_pk, job_event_pk.
 -- This is a stored function because it loops over ancestors, and recovery, retention and the lists of dead letters
 -- share it.

@@ -1,8 +1,8 @@
 -- Returns whether the handler of a failed job had caught the exception from one of its waits and had continued. A wait
--- throws if a child job failed or if it timed out. step is the name of the wait. The job's error normally lists such
--- waits in caughtWaits. That list is missing if the last attempt failed before it reached such a wait, or ran on a node
--- of schema version 1. The wait then counts as caught if a step was stored after failed_at, unless the wait's exception
--- is the job's error or one of its causes.
+-- throws if it times out, or if the child job that it awaits has failed. The parameter step names the wait. The job's
+-- stored error normally lists the caught waits in its JSON field caughtWaits. That list is missing if the last attempt
+-- failed before it reached such a wait, or ran on a node of schema version 1. The wait then counts as caught if a step
+-- was stored after failed_at, unless the wait's exception is the job's error or one of its causes.
 -- Locks nothing. Indexes: checkpoint_pk, job_wait_pk.
 -- This is a stored function because a retry uses this rule both to choose children and to restart waits.
 create function workhorse.wait_was_caught(of_job uuid, error jsonb, step text, failed_at timestamptz) returns boolean

@@ -1,7 +1,8 @@
--- The from and where clauses that find the job_run row of the existing job that has an enqueue request's key, if the
--- request may change that row. A job that has started is left out if the request is a debounced one that will not touch
--- it, because locking its row would make its worker wait.
--- Expects replaceable (id, also_started), from held.part.sql.
+-- The from and where clauses for an enqueue request whose key an existing job already has. They select that job's
+-- job_run row, if the request may change it. Most debounced requests cannot change a job that has started. Its row is
+-- then not selected, because locking it would make the job's worker wait.
+-- Expects a row named replaceable, with the job's id and with also_started, which is true if the request may change
+-- even a started job (see held.part.sql).
 from workhorse.job_run
 where job_run.job_id = replaceable.id
   and (replaceable.also_started or job_run.fence = 0 or (job_run.ahead and job_run.attempt = 0))

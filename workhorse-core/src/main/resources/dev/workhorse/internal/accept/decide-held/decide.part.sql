@@ -1,6 +1,6 @@
 -- Handles enqueue requests whose key an existing job already has. Each request is dropped as a duplicate, replaces that
 -- job's content, or gets a new job that takes the key over. This is the body of decide-held.sql, whose header describes
--- the result and the locks. It is a part so that lock-and-decide-held.sql can include it too.
+-- the result and the locks. It is a separate file so that lock-and-decide-held.sql can include it too.
 with bound as materialized (
   select
     \ir ../limit-wait.part.sql

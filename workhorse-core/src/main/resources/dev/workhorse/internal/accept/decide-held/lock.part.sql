@@ -1,5 +1,5 @@
 -- Waits for and locks the jobs that own the keys of the given enqueue requests. This is the body of lock-holders.sql,
--- whose header describes the locks. It is a part so that lock-and-decide-held.sql can include it too.
+-- whose header describes the locks. It is a separate file so that lock-and-decide-held.sql can include it too.
 with moment as materialized (
   select
     workhorse.clock() as at,

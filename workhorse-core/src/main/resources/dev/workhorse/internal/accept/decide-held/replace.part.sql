@@ -1,8 +1,9 @@
--- Applies two decisions of judge.part.sql to the jobs that own the requests' keys. With 'replaced', the job takes over
--- the content and options of the new request. With 'retained', the finished job takes only the new payload, unless the
--- job's data was erased.
--- Expects request and judged. Defines replaced_run (ord, delay_ms), where delay_ms is null for a job that waits for an
--- earlier job of its key to end.
+-- Updates existing jobs from new enqueue requests that have the same key, as judge.part.sql has decided. If the
+-- decision is 'replaced', the job gets the content and options of the new request. If it is 'retained', the job has
+-- already finished and gets only the new payload, unless the job's data was erased.
+-- Expects the CTEs request and judged (the decision for each request). Defines the CTE replaced_run: ord is the number
+-- of the request, and delay_ms the time until the job is due. It is null for a job that waits for an earlier job of its
+-- key to end.
 replacing as (
   select
     request.*, cast(cast(request.options as jsonb) ->> 'delay' as bigint) as delay_ms, judged.id as job_id,

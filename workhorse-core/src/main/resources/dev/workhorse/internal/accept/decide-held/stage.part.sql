@@ -3,7 +3,8 @@
 -- - started: it is running, or suspended in a wait;
 -- - retried: it has run before, and waits for another attempt;
 -- - new: it has not run yet.
--- Expects job_run and replaceable (retry_fence, forced).
+-- Expects the job's job_run row, and a row named replaceable with two columns: retry_fence, which is set if an operator
+-- has retried the job, and forced, which is true for a debounced job that an operator has run early or again.
 case
   when job_run.after_id is not null then 'behind'
   when job_run.state in ('running', 'waiting') or job_run.suspended then 'started'

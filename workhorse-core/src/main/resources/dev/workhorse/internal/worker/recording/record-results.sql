@@ -1,9 +1,10 @@
--- Records the results of several attempts: ends each job, or puts it back for another attempt. Suspensions have a
--- statement of their own. Returns the attempts that were recorded, how each ended, and whether another job, such as
--- that of its failure handler, waits for it. An attempt that has lost its lease changes nothing.
--- Unless the attempt succeeded, a cancellation request, or a newer job with the same key that waits to replace this
--- one, overrides its result (see overruled.part.sql). The exception is an attempt that its node gave back, for example
--- at shutdown: it has not failed, so its job is not replaced, and keeps its position in the queue.
+-- Records the results of several attempts: ends each job, or puts it back for another attempt. Attempts whose handlers
+-- have begun to wait are recorded by suspend-attempts.sql instead. Returns the attempts that were recorded, how each
+-- ended, and whether another job, such as that of its failure handler, waits for it. An attempt that has lost its lease
+-- changes nothing.
+-- If an attempt did not succeed, two things override its result (see overruled.part.sql): a cancellation request, or a
+-- newer job with the same key that waits to replace this one. An attempt that its node released, for example at
+-- shutdown, has not failed. So its job is not replaced, and keeps its position in the queue.
 -- Locks: the job_run rows, in the order of their ids. Skips one that is locked or has just changed, which the caller
 -- records later.
 -- Index: job_run_pk. Each row is looked up separately and carries its input values along, so that no plan has to join

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
- * Lists the workflows in progress, and shows the graph of one. Error messages are masked
- * like payloads.
+ * Lists the workflows in progress, and shows the graph of one. Sensitive values in error
+ * messages are hidden by the same rules as in job payloads.
  */
 public final class WorkflowRoutes {
 
@@ -72,6 +72,11 @@ public final class WorkflowRoutes {
 	private record Summaries(List<Summary> items, boolean capped) implements OperationResponseBody {
 	}
 
+	/**
+	 * One workflow in the JSON list of workflows: the job that represents it, that job's
+	 * tags and preview, whether it needs an operator ({@code stuck}), and a job that it
+	 * waits for.
+	 */
 	private record Summary(@Nullable Job job, List<String> tags, Map<String, String> preview, boolean stuck,
 			@Nullable Job awaited) {
 
@@ -86,6 +91,12 @@ public final class WorkflowRoutes {
 	private record Graph(List<Node> nodes, boolean capped) implements OperationResponseBody {
 	}
 
+	/**
+	 * A node of the workflow graph in the JSON response: one job, or several collapsed
+	 * jobs. {@code stage} is its depth in the graph, {@code parts} has its jobs by state,
+	 * {@code steps} is the length of a collapsed chain of jobs, and {@code hasGivenJob}
+	 * says whether it contains the job that the request named.
+	 */
 	private record Node(int stage, List<Edge> edges, List<JobsInState> parts, @Nullable String type,
 			@Nullable UUID groupId, @Nullable UUID parentId, int steps, boolean hasGivenJob) {
 
@@ -101,9 +112,17 @@ public final class WorkflowRoutes {
 
 	}
 
+	/**
+	 * An incoming edge of a node in the workflow graph. {@code from} is the index of the
+	 * source node, which is a parent or a prerequisite.
+	 */
 	private record Edge(int from, String kind) {
 	}
 
+	/**
+	 * The number of jobs of one graph node that are in a state, with the first of them as
+	 * an example.
+	 */
 	private record JobsInState(String state, long jobs, @Nullable Job first) {
 	}
 
