@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DeprecatedOverloads {
 
-	private static final ThreadLocal<@Nullable Call> CURRENT = new ThreadLocal<>();
+	private static final ThreadLocal<@Nullable Call> CALL_IN_PROGRESS = new ThreadLocal<>();
 
 	private DeprecatedOverloads() {
 	}
@@ -23,18 +23,18 @@ final class DeprecatedOverloads {
 	 */
 	@SuppressWarnings("ReferenceEquality")
 	static <T> T call(Jobs jobs, String method, Object target, Supplier<T> overload) {
-		Call outer = CURRENT.get();
+		Call outer = CALL_IN_PROGRESS.get();
 		if (outer != null && outer.jobs() == jobs && outer.method().equals(method) && outer.target() == target) {
 			throw new UnsupportedOperationException(
 					"%s does not implement Jobs.%s; override the method that takes an Audit"
 						.formatted(jobs.getClass().getName(), method));
 		}
-		CURRENT.set(new Call(jobs, method, target));
+		CALL_IN_PROGRESS.set(new Call(jobs, method, target));
 		try {
 			return overload.get();
 		}
 		finally {
-			CURRENT.set(outer);
+			CALL_IN_PROGRESS.set(outer);
 		}
 	}
 

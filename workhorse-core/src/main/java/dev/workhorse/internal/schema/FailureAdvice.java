@@ -21,10 +21,10 @@ final class FailureAdvice {
 	 */
 	static String explain(Throwable failure, String ifDenied) {
 		Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
-		return cause.getMessage() + "; " + nextStep(failure, ifDenied);
+		return cause.getMessage() + "; " + suggestRemedy(failure, ifDenied);
 	}
 
-	private static String nextStep(Throwable failure, String ifDenied) {
+	private static String suggestRemedy(Throwable failure, String ifDenied) {
 		if (NestedExceptionUtils.getMostSpecificCause(failure) instanceof SQLTransientConnectionException) {
 			return "the pool had no free connection, and an upgrade needs at least two connections";
 		}

@@ -63,7 +63,7 @@ public final class SchemaExport {
 			return 0;
 		}
 		try {
-			export(options(arguments), out);
+			export(parseOptions(arguments), out);
 			return 0;
 		}
 		catch (IllegalArgumentException ex) {
@@ -76,7 +76,7 @@ public final class SchemaExport {
 		}
 	}
 
-	private static Map<String, String> options(List<String> arguments) {
+	private static Map<String, String> parseOptions(List<String> arguments) {
 		Map<String, String> options = new HashMap<>();
 		for (String argument : arguments) {
 			Matcher option = OPTION.matcher(argument);
@@ -95,7 +95,7 @@ public final class SchemaExport {
 			if (from == null || parseFromVersion(from) == 0) {
 				throw new IllegalArgumentException("--split needs --from=1 or later; leave it out to get one script");
 			}
-			write(changeSets(schema, parseFromVersion(from)), prefix, out);
+			writeMigrationFiles(changeSets(schema, parseFromVersion(from)), prefix, out);
 		}
 		else if (from != null) {
 			out.print("-- Stop all nodes, and run this in one transaction. To upgrade while nodes run, see --help.\n"
@@ -126,7 +126,7 @@ public final class SchemaExport {
 		return changeSets;
 	}
 
-	private static void write(List<ChangeSet> changeSets, String prefix, PrintStream out) throws IOException {
+	private static void writeMigrationFiles(List<ChangeSet> changeSets, String prefix, PrintStream out) throws IOException {
 		int number = 1;
 		for (ChangeSet changeSet : changeSets) {
 			Path file = Path.of(String.format(Locale.ROOT, "%s_%03d__%s.sql", prefix, number++, changeSet.name()));

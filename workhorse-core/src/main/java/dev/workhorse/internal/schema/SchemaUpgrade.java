@@ -75,11 +75,11 @@ final class SchemaUpgrade {
 	void run() throws SQLException, ChangelogException {
 		logger.info("Upgrading schema '{}' to version {}", this.schema, this.targetVersion);
 		for (String file : SchemaScripts.upgradeFiles(this.targetVersion)) {
-			apply(file);
+			applyFileWithRetries(file);
 		}
 	}
 
-	private void apply(String file) throws SQLException, ChangelogException {
+	private void applyFileWithRetries(String file) throws SQLException, ChangelogException {
 		Tables tables = (this.sharedWithApplication)
 				? new Tables(this.schema, "workhorse_changelog", "workhorse_changelog_lock") : Tables.in(this.schema);
 		ChangelogRun run = SchemaMigrator.changelog(file, tables, this::limitLockWaits);

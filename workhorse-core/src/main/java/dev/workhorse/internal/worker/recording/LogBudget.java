@@ -60,9 +60,9 @@ final class LogBudget {
 
 	};
 
-	private final Map<String, Long> suppressedByTopic = new HashMap<>();
+	private final Map<String, Long> suppressedLinesByTopic = new HashMap<>();
 
-	private long totalSuppressed;
+	private long totalSuppressedLines;
 
 	private int linesInWindow;
 
@@ -91,9 +91,9 @@ final class LogBudget {
 			this.lineCountsByTopicVariant.put(topic + variant, new TopicLineCount(usage.since(), usage.lines() + 1));
 			return true;
 		}
-		this.totalSuppressed++;
-		if (this.suppressedByTopic.size() < MAX_TOPICS || this.suppressedByTopic.containsKey(topic)) {
-			this.suppressedByTopic.merge(topic, 1L, Long::sum);
+		this.totalSuppressedLines++;
+		if (this.suppressedLinesByTopic.size() < MAX_TOPICS || this.suppressedLinesByTopic.containsKey(topic)) {
+			this.suppressedLinesByTopic.merge(topic, 1L, Long::sum);
 		}
 		return false;
 	}
@@ -109,7 +109,7 @@ final class LogBudget {
 			return List.of();
 		}
 		long seconds = Math.max(1, Duration.ofNanos(now - this.windowStart).toSeconds());
-		List<Map.Entry<String, Long>> frequent = this.suppressedByTopic.entrySet()
+		List<Map.Entry<String, Long>> frequent = this.suppressedLinesByTopic.entrySet()
 			.stream()
 			.sorted(Map.Entry.<String, Long>comparingByValue().reversed())
 			.limit(MAX_SUMMARY_LINES)
@@ -117,12 +117,12 @@ final class LogBudget {
 		List<String> summaries = new ArrayList<>();
 		frequent
 			.forEach((each) -> summaries.add("%s: %d more in %d s".formatted(each.getKey(), each.getValue(), seconds)));
-		long others = this.totalSuppressed - frequent.stream().mapToLong(Map.Entry::getValue).sum();
+		long others = this.totalSuppressedLines - frequent.stream().mapToLong(Map.Entry::getValue).sum();
 		if (others > 0) {
 			summaries.add("Other job types and errors: %d more in %d s".formatted(others, seconds));
 		}
-		this.suppressedByTopic.clear();
-		this.totalSuppressed = 0;
+		this.suppressedLinesByTopic.clear();
+		this.totalSuppressedLines = 0;
 		this.linesInWindow = 0;
 		this.windowStart = now;
 		return summaries;

@@ -40,11 +40,11 @@ public final class WorkflowRoutes {
 	}
 
 	public List<Route> routes() {
-		return List.of(Route.get("workflows").reading(Parameters.PAGE_SIZE).httpOnly().to(this::list),
-				Route.get("workflows/{id}").httpOnly().to(this::show));
+		return List.of(Route.get("workflows").reading(Parameters.PAGE_SIZE).httpOnly().to(this::listWorkflowsInProgress),
+				Route.get("workflows/{id}").httpOnly().to(this::showGraph));
 	}
 
-	private Summaries list(RouteRequest request) {
+	private Summaries listWorkflowsInProgress(RouteRequest request) {
 		Excerpt<WorkflowSummary> found = this.workflows.inProgress(request.pageSize());
 		Map<UUID, SearchHit> hits = findJobsById(
 				found.items().stream().map((workflow) -> workflow.job().id()).toList());
@@ -62,7 +62,7 @@ public final class WorkflowRoutes {
 					.collect(Collectors.toMap(SearchHit::id, (hit) -> hit));
 	}
 
-	private @Nullable Graph show(RouteRequest request) {
+	private @Nullable Graph showGraph(RouteRequest request) {
 		return this.workflows.graph(request.id())
 			.map((graph) -> new Graph(graph.nodes().stream().map((node) -> Node.of(node, request.masker())).toList(),
 					graph.isCapped()))
