@@ -8,8 +8,8 @@ import dev.workhorse.Labeled;
 public enum InvokeOutcome implements Labeled {
 
 	/**
-	 * A new execution was created. If another execution with the same key has started,
-	 * the new one runs after it.
+	 * A new job was created. If another job with the same key has started, the new one
+	 * runs after it.
 	 */
 	CREATED,
 
@@ -32,8 +32,8 @@ public enum InvokeOutcome implements Labeled {
 	RETAINED,
 
 	/**
-	 * The invoke was dropped by a throttle, because the execution of its time slot was
-	 * still pending or running.
+	 * The request was dropped by a throttle, because the job of an earlier request in the
+	 * same fixed time interval was still pending or running.
 	 */
 	THROTTLED
 

@@ -5,9 +5,10 @@ import java.time.Duration;
 import dev.workhorse.Bounds;
 
 /**
- * The fixed time slots by which {@link Conductor} throttles or debounces requests. Each
- * slot begins at a multiple of its length counted from 1970-01-01T00:00:00Z by the
- * database's clock. Slots of different lengths are independent.
+ * Divides time into consecutive intervals of equal length (slots), such as whole minutes,
+ * in which {@link Conductor} throttles or debounces requests. Each slot begins at a
+ * multiple of its length counted from 1970-01-01T00:00:00Z by the database's clock. Slots
+ * of different lengths are independent.
  *
  * @param use whether the slots throttle or debounce
  * @param length the length, 1 second to 365 days in whole seconds
@@ -15,8 +16,8 @@ import dev.workhorse.Bounds;
 public record Slot(Use use, Duration length) {
 
 	/**
-	 * Create a definition of fixed time slots.
-	 * @param use what the slot is used for
+	 * Divide time into consecutive intervals of equal length (slots).
+	 * @param use whether to throttle or to debounce the requests of each interval
 	 * @param length 1 second to 365 days in whole seconds
 	 * @throws dev.workhorse.InvalidRequestException if the length is out of bounds
 	 */
@@ -25,17 +26,20 @@ public record Slot(Use use, Duration length) {
 	}
 
 	/**
-	 * Whether time slots throttle or debounce requests.
+	 * Whether the first request (throttle) or the last request (debounce) of each fixed
+	 * time interval runs.
 	 */
 	public enum Use {
 
 		/**
-		 * The first request in a time slot runs, and later requests in that slot are
-		 * dropped.
+		 * The first request in each fixed time interval runs, and later requests in that
+		 * interval are dropped.
 		 */
 		THROTTLE,
 
-		/** The last request in a time slot runs, when the next slot begins. */
+		/**
+		 * The last request in each fixed time interval runs, when that interval ends.
+		 */
 		DEBOUNCE
 
 	}

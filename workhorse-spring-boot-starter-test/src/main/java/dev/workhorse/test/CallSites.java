@@ -13,8 +13,8 @@ import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the line of application code that a handler is currently executing, to describe a
- * crash {@link ReachedCrashPoint}.
+ * Finds the line of application code that a handler is currently executing, so that a
+ * crash test can report where it killed the handler.
  */
 final class CallSites {
 
@@ -66,7 +66,8 @@ final class CallSites {
 	/**
 	 * The current position of a handler in the application's code.
 	 *
-	 * @param line as in " at Billing.java:21"; empty outside the application's code
+	 * @param line the file and line number, formatted like " at Billing.java:21"; empty
+	 * outside the application's code
 	 * @param workhorseCall the method of Workhorse that this line has called, if any
 	 */
 	record Site(String line, @Nullable String workhorseCall) {

@@ -180,9 +180,9 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 		}
 
 		/**
-		 * Whether this run never reached its crash point only because a Workhorse method
-		 * executed fewer SQL statements than in the first run, which collected the
-		 * points.
+		 * Whether this run missed its crash point for a harmless reason: the point is one
+		 * of Workhorse's own SQL statements, and the same line of application code needed
+		 * fewer such statements than in the first run, which collected the points.
 		 */
 		private boolean neededFewerStatements(List<ReachedCrashPoint> passed) {
 			if (this.counted == null) {

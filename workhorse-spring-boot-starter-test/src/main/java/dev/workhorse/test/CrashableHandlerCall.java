@@ -22,6 +22,7 @@ final class CrashableHandlerCall {
 
 	private final CallSites callSites;
 
+	/** Decides whether to kill the handler at the crash point that it has reached. */
 	private final Predicate<ReachedCrashPoint> crashCondition;
 
 	private boolean committing;
@@ -44,6 +45,9 @@ final class CrashableHandlerCall {
 		return frame.getDeclaringClass() == CrashableHandlerCall.class && frame.getMethodName().equals("survives");
 	}
 
+	/**
+	 * Run the handler call, and return whether it ended without a simulated crash.
+	 */
 	boolean survives(Runnable call) {
 		CrashableHandlerCall outer = CURRENT.get();
 		CURRENT.set(this);

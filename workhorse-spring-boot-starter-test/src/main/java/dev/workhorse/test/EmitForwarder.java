@@ -6,9 +6,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Creates the SQL function {@code emit} in the schema that
- * {@value OwnSchema#EMIT_SCHEMA_PROPERTY} names, as a stub that forwards to the test's
- * own schema. It never replaces the function of a real job store.
+ * Creates the SQL function {@code emit}, with which an application publishes events from
+ * SQL, in the schema that {@value OwnSchema#EMIT_SCHEMA_PROPERTY} names, as a stub that
+ * forwards to the test's own schema. It never replaces the function of a real job store.
  */
 final class EmitForwarder {
 
@@ -21,8 +21,9 @@ final class EmitForwarder {
 	private static final String STUB_BODY_PREFIX = "begin return ";
 
 	/**
-	 * Creates the stub of the SQL function {@code emit} under an advisory lock, because
-	 * other test processes may share the database.
+	 * Creates a stub of the SQL function {@code emit} that forwards events to the test's
+	 * schema. It takes an advisory lock, because other test processes may share the
+	 * database.
 	 */
 	private static final String CREATE_STUB = """
 			do $$ begin

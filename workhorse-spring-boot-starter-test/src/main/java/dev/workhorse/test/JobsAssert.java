@@ -49,7 +49,7 @@ public final class JobsAssert extends AbstractAssert<JobsAssert, JobTester> {
 	}
 
 	/**
-	 * Verify that a job of this type is a dead letter.
+	 * Verify that a job with this payload class is a dead letter.
 	 * @param payloadType a class with a {@link dev.workhorse.JobType}
 	 * @return assertions about the failed jobs of that type
 	 */

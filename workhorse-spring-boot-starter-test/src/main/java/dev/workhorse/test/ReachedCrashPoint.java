@@ -46,8 +46,9 @@ record ReachedCrashPoint(String jobType, String handler, Kind kind, String event
 		FIXED,
 
 		/**
-		 * A crash point whose name the application chooses: the end of a named step of
-		 * the handler, or a point that a test double has added with {@link CrashPoint}.
+		 * A place at which a crash test can kill a handler, and whose name the
+		 * application chooses: the end of a named step of the handler, or a point that a
+		 * test double has added with {@link CrashPoint}.
 		 */
 		NAMED,
 

@@ -44,6 +44,7 @@ final class Savepoints {
 
 	private final boolean checksDeferredConstraints;
 
+	/** How many imitated transactions have written and committed inside another one. */
 	private int nestedWritingCommitCount;
 
 	Savepoints(Connection connection, Consumer<String> workerDifferenceListener) throws SQLException {
@@ -107,16 +108,17 @@ final class Savepoints {
 	}
 
 	/**
-	 * The transaction that a job takes for its own. It is really a savepoint inside the test's
-	 * transaction.
+	 * An imitated transaction. To the job it looks like a real one, but it is a savepoint
+	 * inside the test's transaction.
 	 */
 	final class Transaction {
 
 		private final boolean readOnly;
 
 		/**
-		 * The open savepoints of this transaction, each with the number of inner
-		 * transactions that had committed when it was set.
+		 * The open savepoints of this transaction, each with the value of
+		 * {@code nestedWritingCommitCount} when it was set. If the count has grown since,
+		 * a rollback to the savepoint undoes the commit of an inner transaction.
 		 */
 		private final Map<Savepoint, Integer> savepoints = new HashMap<>();
 

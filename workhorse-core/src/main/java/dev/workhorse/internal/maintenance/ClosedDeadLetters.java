@@ -20,6 +20,7 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  */
 final class ClosedDeadLetters {
 
+	/** Flags the dead letters that were rerun as a new job or replaced by a newer job. */
 	private static final SqlStatement MARK_CLOSED_LETTERS = SqlStatement.load(ClosedDeadLetters.class,
 			"mark-closed-letters.sql");
 
@@ -43,6 +44,10 @@ final class ClosedDeadLetters {
 		while (this.cursor.flaggedAny() && !stopping.getAsBoolean());
 	}
 
+	/**
+	 * The dead letter at which the last batch ended, and whether any in that batch was
+	 * flagged as rerun or replaced.
+	 */
 	private record Cursor(@Nullable Instant failedAt, UUID id, boolean flaggedAny) {
 	}
 

@@ -23,7 +23,8 @@ final class DueCleanUps {
 	}
 
 	/**
-	 * Return the kinds that may have a row whose retention is over.
+	 * Return the kinds of data, such as events or succeeded jobs, that may have a row
+	 * whose retention is over.
 	 * @param retentions the retention of each kind, by the kind's name in the statement
 	 */
 	static Set<String> findDueKinds(SchemaJdbc jdbc, Map<String, Duration> retentions) {

@@ -9,12 +9,16 @@ import dev.workhorse.internal.sql.SqlStatement;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Finds prerequisites that ended while triggers were off, and schedules a check of their
- * dependents. Each call scans the next batch of the prerequisites that dependents are
- * currently waiting for.
+ * Finds prerequisites (jobs that other jobs depend on) whose end went unnoticed because
+ * database triggers were disabled, and schedules a check of their dependents. Each call
+ * scans the next batch of the prerequisites that dependents are currently waiting for.
  */
 final class MissedPrerequisiteEndScan {
 
+	/**
+	 * Schedules a check of the jobs that wait for a job whose end no database trigger has
+	 * reported.
+	 */
 	private static final SqlStatement NOTICE_MISSED_ENDS = SqlStatement.load(MissedPrerequisiteEndScan.class,
 			"notice-missed-ends.sql");
 

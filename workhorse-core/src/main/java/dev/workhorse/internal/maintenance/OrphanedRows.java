@@ -9,15 +9,20 @@ import dev.workhorse.internal.sql.SqlStatement;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Removes signal or lineage rows whose job no longer exists. Such rows remain if a node
- * of an older release removed the job, or if the row was not committed when the job was
- * removed. Each run scans one slice of a table.
+ * Removes rows whose job no longer exists: either signals (messages sent to a job), or
+ * rows of {@code job_origin}, which links removed jobs to related jobs and events. Such
+ * rows remain if a node of an older release removed the job, or if the row was not
+ * committed when the job was removed. Each call scans the next batch of rows.
  */
 final class OrphanedRows {
 
 	private static final SqlStatement REMOVE_ORPHANED_SIGNALS = SqlStatement.load(OrphanedRows.class,
 			"remove-orphaned-signals.sql");
 
+	/**
+	 * Deletes the links from removed jobs to related jobs or events that no longer exist
+	 * either.
+	 */
 	private static final SqlStatement REMOVE_ORPHANED_ORIGINS = SqlStatement.load(OrphanedRows.class,
 			"remove-orphaned-origins.sql");
 
@@ -37,6 +42,10 @@ final class OrphanedRows {
 		return new OrphanedRows(REMOVE_ORPHANED_SIGNALS);
 	}
 
+	/**
+	 * Create the clean-up of {@code job_origin}, the table that links removed jobs to
+	 * related jobs and events.
+	 */
 	static OrphanedRows forLineage() {
 		return new OrphanedRows(REMOVE_ORPHANED_ORIGINS);
 	}

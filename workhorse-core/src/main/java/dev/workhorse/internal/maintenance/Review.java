@@ -8,16 +8,24 @@ import dev.workhorse.internal.sql.SchemaJdbc;
 /**
  * Runs the checks that normally follow each {@link Maintenance} clean-up, such as whether
  * the secret for hashing keys was replaced. It runs them every minute, and is used if the
- * clean-up interval is longer than that. The checks also extend leases, which could
+ * clean-up interval is longer than that. The checks also renew this node's time-limited
+ * records in the database, such as its report of configuration warnings, which could
  * expire between two infrequent clean-ups.
  */
 public final class Review extends Loop {
 
-	/** The longest time between two runs of the checks, unless the job store is idle. */
+	/**
+	 * The longest time between two runs of the periodic checks of a job store, unless the
+	 * job store is idle.
+	 */
 	public static final Duration INTERVAL = Duration.ofMinutes(1);
 
 	private final SchemaJdbc jdbc;
 
+	/**
+	 * Stores this node's configuration warnings, and runs the job store's periodic
+	 * checks.
+	 */
 	private final Runnable checks;
 
 	private final MissedPrerequisiteEndScan missedEnds = new MissedPrerequisiteEndScan();

@@ -35,10 +35,13 @@ public final class SetupReport {
 
 	private static final Logger logger = LoggerFactory.getLogger(SetupReport.class);
 
+	/** Stores this node's retention settings and configuration warnings. */
 	private static final SqlStatement REPORT_SETUP = SqlStatement.load(SetupReport.class, "report-setup.sql");
 
+	/** Deletes this node's stored retention settings and configuration warnings. */
 	private static final SqlStatement WITHDRAW_SETUP = SqlStatement.load(SetupReport.class, "withdraw-setup.sql");
 
+	/** Lists the retention settings and configuration warnings of running nodes. */
 	private static final SqlStatement FIND_SETUPS = SqlStatement.load(SetupReport.class, "find-setups.sql");
 
 	/** How often an unchanged report is stored again. */
@@ -98,7 +101,8 @@ public final class SetupReport {
 	}
 
 	/**
-	 * Remove the report in the background, because the database may not answer.
+	 * Delete this node's stored settings and warnings. This runs on another thread, so
+	 * that a database that does not answer cannot block the caller.
 	 */
 	public CompletableFuture<Void> withdraw() {
 		if (this.lastStoredWarnings == null) {

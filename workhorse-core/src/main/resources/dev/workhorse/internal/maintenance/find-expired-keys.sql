@@ -1,6 +1,6 @@
 -- Lists the next page of jobs that still own a key although its time to live or its window has expired, so that
--- maintenance can free the keys. Keys of the mode while-unfinished, whose expiry is the epoch, need no maintenance:
--- they are deleted with their job.
+-- maintenance can free the keys. Keys that are reserved only until their job ends (mode while-unfinished, with the
+-- placeholder expiry 1970-01-01) need no maintenance: they are deleted with their job.
 -- Locks: none.
 -- Index: job_key_expiry_idx.
 select job.key_expires_at as at, job.id

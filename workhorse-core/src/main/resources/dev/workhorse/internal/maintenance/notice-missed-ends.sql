@@ -1,8 +1,8 @@
 -- A safety net for dependent jobs, in case the trigger notice_end did not report that a prerequisite has ended. The
 -- trigger does not fire under session_replication_role = replica. The statement checks the next :max_jobs prerequisites
--- that dependents are waiting for. For each that no longer has a job_run row flagged as watched, it inserts a
--- link_notice, which causes a check of its dependents. A duplicate notice is harmless. Returns the next cursor, or no
--- row after the last page.
+-- that dependents are waiting for. An unfinished prerequisite should have a job_run row with the flag watched. For each
+-- that has none, it inserts a row into link_notice, which causes a check of its dependents. A duplicate notice is
+-- harmless. Returns the next cursor, or no row after the last page.
 -- Locks no existing row. Indexes: job_waiter_watched_idx, job_run_pk.
 with recursive seen (job_id, step) as (
   select cast(:after as uuid), 0

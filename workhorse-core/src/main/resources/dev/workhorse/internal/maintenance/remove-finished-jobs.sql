@@ -2,8 +2,8 @@
 -- history. Deleting a job frees its key. Returns how many jobs were deleted, and how many of them had an expired key.
 -- It keeps:
 -- - a job whose idempotency, debounce or throttle key has not expired;
--- - a child whose parent is live or has failed;
--- - a job that a redrive created, for 14 days, so that a repeated redrive finds it;
+-- - a child whose parent is unfinished or has failed;
+-- - a job that reruns a dead letter (a redrive), for 14 days, so that a repeat of that request finds it;
 -- - the last job of a recurring job;
 -- - a job that a dependent or a callback still needs;
 -- - a dead letter whose failure handler has not finished (see failure_state);

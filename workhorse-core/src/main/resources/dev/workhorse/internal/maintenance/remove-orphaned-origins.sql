@@ -1,7 +1,7 @@
 -- Cleans up job_origin, the table that links a removed job to a related job or event that is still stored (heir_id), so
 -- that a request to erase the removed job's data can reach it. Checks the next :max_rows distinct heir_id values after
--- the cursor. If that job or event no longer exists, pass_on_origins copies its rows to its remaining relatives, and
--- the old rows are deleted.
+-- the cursor. If that job or event no longer exists, the function pass_on_origins copies its links to the related jobs
+-- and events that remain, and the old rows are deleted.
 -- Returns the next cursor, or no row at the end of the table.
 -- Locks: the deleted rows; skips locked ones.
 -- Indexes: job_origin_heir_idx, job_pk, event_pk.

@@ -1,7 +1,8 @@
 -- Inserts rows into job. Each new job also needs a row in job_run, from insert-run.part.sql.
 -- Expects new_job (id, queue, type, payload, priority, options, created_at), and optionally any column of the subquery
--- "defaults" below. A job's key expires hold_ms milliseconds after created_at or, if slot_ms is set, at the end of the
--- fixed time slot of that length. A key of the mode while-unfinished has no expiry of its own, and gets the epoch (see
+-- "defaults" below. A job's key, such as its idempotency key, expires hold_ms milliseconds after created_at. If slot_ms
+-- is set, time is divided into intervals of that length, and the key expires at the end of the current one. A key that
+-- lasts until its job ends (mode while-unfinished) gets 1970-01-01 as a placeholder expiry (see
 -- held-while-unfinished.part.sql).
 -- The including statement adds the clauses "on conflict" and "returning".
 insert into workhorse.job (

@@ -8,8 +8,8 @@
 --   unbegun    its handler never began    ready                   see below
 --   suspended  the handler has to wait    waiting until run_at    continues the attempt
 --
--- After released or unbegun, the next claim continues the attempt if this claim was continuing a suspended one, and
--- otherwise begins an attempt. With unbegun, an attempt that this claim began is not counted.
+-- For the reasons released and unbegun, the next claim begins an attempt, unless the job was claimed to resume an
+-- attempt after a wait: that attempt continues. For unbegun, an attempt that the undone claim began is not counted.
 -- Expects moment (at) and putting_back (reason, run_at, attempt), with one row for each job_run row, which the
 -- statement has locked. A job keeps its position in the queue if run_at is passed unchanged.
 -- The including statement adds any further assignments, and the clauses "from putting_back", "where" and "returning".

@@ -1,14 +1,19 @@
--- Overwrites job rows with a newer request of the same key, after replace-run.part.sql has updated their job_run rows.
--- The new payload runs at least once, however many attempts the job has used.
--- Expects replaced, with one row for each job:
---   of the request  queue, type, payload, priority, concurrency_key, run_at, tags, options, trace_context, follow_up,
---                   key_fingerprint, key_window_ms
---   row_id          the ctid of the job, which is locked and has not changed since the statement began
---   of job_run      due_at (its run_at), placed_at, place_id
---   at              the current time
---   attempt         how many attempts the job has used
---   suspended       whether the last of those attempts is suspended, so that the next claim continues it
---   keeps_position  whether a retry still returns the job to its original position
+-- Updates existing jobs with the payload and options of a newer enqueue request that has the same key. Runs after
+-- replace-run.part.sql, which updates the same jobs in the table job_run. If a job has used up its attempts, its
+-- attempt limit is raised, so that the new payload runs at least once.
+-- Expects a relation named replaced, with one row for each job and these columns:
+--   queue, type, payload, priority, concurrency_key, run_at, tags, options, trace_context
+--                       the new values, from the request
+--   follow_up           whether the job must never run at the same time as another job with its key
+--   key_fingerprint     the hash of the request's content
+--   key_window_ms       the length of the request's debounce window
+--   row_id              the ctid of the job row, which is locked and has not changed since the statement began
+--   due_at              when the job is now due (job_run.run_at)
+--   placed_at, place_id the time and the tie-breaking id that order the job within its concurrency key, from job_run
+--   at                  the current time
+--   attempt             how many attempts the job has used
+--   suspended           whether the handler has paused its last attempt to wait, so that the next claim continues it
+--   keeps_position      whether a retry still returns the job to its original position in the queue
 -- The including statement adds the clause "returning".
 update workhorse.job
 set queue = replaced.queue,

@@ -1,12 +1,16 @@
--- Overwrites the job_run rows of jobs that are not running with a newer request of the same dedupe or debounce key.
--- replace-job.part.sql then updates the job rows. A job keeps its position in the queue if its queue and concurrency
--- key do not change, and its due time either does not change or is in the past both before and after.
--- Expects replacing, with one row for each job, which the statement has locked:
---   of the request  id, queue, type, priority, concurrency_key, run_at, delay_ms, key_mode, key_window_ms,
---                   max_delay_ms, preserve
---   of the job      job_id, created_at, key_expires_at
---   at, placed_at   the time under the lock, and the time that all requests of the batch share
---   opens_at        the start of the new debounce window, if the request resets the window
+-- Updates the job_run rows of jobs that are not running, when a newer enqueue request has the same dedupe or debounce
+-- key. replace-job.part.sql then updates the job rows. A job keeps its position in the queue if its queue and
+-- concurrency key do not change, and its due time either does not change or is in the past both before and after.
+-- Expects a relation named replacing, with one row for each job, which the statement has locked, and these columns:
+--   id, queue, type, priority, concurrency_key, run_at, delay_ms
+--                                       the values of the new request
+--   key_mode                            the kind of the request's key, such as dedupe or debounce
+--   key_window_ms, max_delay_ms         the debounce window, and the longest delay after the job's creation
+--   preserve                            whether a debounced job keeps its due time
+--   job_id, created_at, key_expires_at  the values of the existing job
+--   at                                  the current time, read after the job was locked
+--   placed_at                           the enqueue time, which is the same for all requests of a batch
+--   opens_at                            the start of the new debounce window, if the request resets the window
 -- The including statement adds any further conditions, and the clause "returning".
 update workhorse.job_run
 set queue = replacing.queue,

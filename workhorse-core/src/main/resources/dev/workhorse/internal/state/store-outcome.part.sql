@@ -1,6 +1,6 @@
 -- Ends jobs by deleting their job_run rows and inserting job_outcome rows, and requests a wake-up for the job that
 -- waits for each to end (next_id). For a failed job, it also creates the job that runs the failure handler. If state is
--- a constant other than failed, the planner removes that call.
+-- a constant other than failed, the planner removes the function call that creates this job.
 -- This is the core of end.part.sql, which describes the input and the result. Include it directly only if every job
 -- succeeds.
 ended as (

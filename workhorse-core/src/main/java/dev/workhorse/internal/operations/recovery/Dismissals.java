@@ -12,7 +12,7 @@ import dev.workhorse.internal.transaction.Session;
 import dev.workhorse.operations.Audit;
 
 /**
- * Dismisses dead letters.
+ * Marks dead letters as dismissed by an operator, and records who did so and why.
  */
 public final class Dismissals {
 

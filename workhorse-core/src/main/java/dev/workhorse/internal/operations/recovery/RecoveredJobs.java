@@ -21,6 +21,10 @@ import dev.workhorse.internal.wakeup.WakeUps;
  */
 final class RecoveredJobs {
 
+	/**
+	 * Finds the dependent jobs that must wait for their prerequisites again after a retry
+	 * or redrive.
+	 */
 	private static final SqlStatement FIND_WAITERS_TO_HOLD = SqlStatement.load(RecoveredJobs.class,
 			"find-waiters-to-hold.sql");
 
@@ -43,9 +47,10 @@ final class RecoveredJobs {
 		SchemaJdbc jdbc = session.jdbc();
 		Set<String> toWake = new HashSet<>(queues);
 		new BlockedDependents(jdbc).blockAgain(jdbc.query(FIND_WAITERS_TO_HOLD, JobIds.of(jobIds), JobIds::read));
-		// The runs of recurring jobs are blocked first. Unblock them here only in a
-		// transaction that Workhorse began itself. Unblocking takes a lock that stops all
-		// schedules from firing, and a caller's transaction may be long.
+		// Block the recovered runs of recurring jobs, so that they do not overlap with
+		// other runs. Unblock those that are next right away, but only in a transaction
+		// that Workhorse began itself. Unblocking takes a lock that stops all schedules
+		// from firing, and a caller's transaction may be long.
 		if (RecoveredOccurrences.blockToPreventOverlap(jdbc, jobIds) && session.usesOwnTransaction()) {
 			toWake.addAll(RecoveredOccurrences.unblockNextRunsInTransaction(jdbc));
 		}

@@ -22,6 +22,7 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  */
 final class RecoveryLock {
 
+	/** Locks jobs and their ancestors, without waiting. */
 	private static final SqlStatement TRY_LOCK_FAMILIES = SqlStatement.load(RecoveryLock.class,
 			"try-lock-families.sql");
 
@@ -43,8 +44,8 @@ final class RecoveryLock {
 	static <T> T runWithJobsLocked(Session session, List<UUID> jobIds, Function<RecoveryLock, T> recovery) {
 		session.begin();
 		SchemaJdbc jdbc = session.jdbc();
-		// Keep maintenance out, because it decides from a snapshot and could remove a job
-		// that has just become live again.
+		// Block the clean-up of finished jobs. It reads from a snapshot, and so could
+		// delete a dead letter that has just been retried.
 		jdbc.takeSharedLock("maintenance");
 		return session.allOrNothing(() -> {
 			for (int round = 0; round < RetryRounds.MAX_ROUNDS_PER_CALL; round++) {
@@ -78,6 +79,9 @@ final class RecoveryLock {
 		return true;
 	}
 
+	/**
+	 * Thrown when another transaction has locked one of the jobs.
+	 */
 	private static final class BusyException extends RuntimeException {
 
 		private final UUID jobId;

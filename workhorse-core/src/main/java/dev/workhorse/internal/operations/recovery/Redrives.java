@@ -31,19 +31,27 @@ import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Starts dead letters over as new jobs.
+ * Redrives dead letters: creates a new job with the same content for each.
  */
 public final class Redrives {
 
 	private static final SqlStatement REDRIVE_JOBS = SqlStatement.load(Redrives.class, "redrive-jobs.sql")
 		.plannedAnew();
 
+	/**
+	 * Moves keys, such as dedupe keys, from dead letters to the new jobs that rerun them.
+	 */
 	private static final SqlStatement PASS_KEYS_ON = SqlStatement.load(Redrives.class, "pass-keys-on.sql")
 		.plannedAnew();
 
+	/**
+	 * Records a new job as the last job of a recurring job, in place of the dead letter
+	 * that it reruns.
+	 */
 	private static final SqlStatement PASS_SCHEDULES_ON = SqlStatement.load(Redrives.class, "pass-schedules-on.sql")
 		.plannedAnew();
 
+	/** Copies the prerequisites of dead letters to the new jobs that rerun them. */
 	private static final SqlStatement COPY_LINKS = SqlStatement.load(Redrives.class, "copy-links.sql");
 
 	private static final String REQUEST_KEY_SCOPE = "redrive";
@@ -103,6 +111,10 @@ public final class Redrives {
 			.addValue("requests", SqlArrays.of("bytea", requests, KeyDigest::bytes));
 	}
 
+	/**
+	 * Create the new job for a dead letter, and try again if a concurrent repeat of the
+	 * request kept the statement from returning a job.
+	 */
 	private RedriveResult redriveUntilConclusive(Session session, UUID jobId, MapSqlParameterSource values) {
 		for (int round = 0; round < RetryRounds.MAX_ROUNDS_PER_CALL; round++) {
 			RedriveResult answer = createRedriveJobs(session, values).get(0);
@@ -142,7 +154,7 @@ public final class Redrives {
 	}
 
 	/**
-	 * The result of the redrive statement for one job.
+	 * The result of trying to redrive one dead letter, that is, to rerun it as a new job.
 	 *
 	 * @param deadLetter the job to redrive
 	 * @param job the new job, or the job that the same request created earlier

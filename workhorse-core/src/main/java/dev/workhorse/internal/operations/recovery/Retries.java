@@ -36,8 +36,13 @@ public final class Retries {
 
 	private static final SqlStatement FIND_RETRY_STATES = SqlStatement.load(Retries.class, "find-retry-states.sql");
 
+	/** Lists the given dead letters and the related jobs that are retried with them. */
 	private static final SqlStatement FIND_RETRY_GROUP = SqlStatement.load(Retries.class, "find-retry-group.sql");
 
+	/**
+	 * Deletes the failed waits of retried jobs, such as those that timed out, so that
+	 * their handlers wait again.
+	 */
 	private static final SqlStatement RESTART_WAITS = SqlStatement.load(Retries.class, "restart-waits.sql")
 		.plannedAnew();
 
@@ -78,9 +83,9 @@ public final class Retries {
 	}
 
 	/**
-	 * Lock the given jobs, and retry those that are dead letters and can still be
-	 * retried, in the given order. Related jobs that failed with them, such as parents
-	 * and dependents, are retried too.
+	 * Lock the given jobs, and retry those that are dead letters and can still be retried
+	 * (for example, they were not dismissed or replaced), in the given order. Related
+	 * jobs that failed with them, such as parents and dependents, are retried too.
 	 */
 	public SliceResult retrySlice(Session session, List<UUID> jobIds, Request request) {
 		return RecoveryLock.runWithJobsLocked(session, jobIds, (lock) -> {
@@ -105,7 +110,8 @@ public final class Retries {
 	}
 
 	/**
-	 * List the jobs that a retry of the given dead letters would make live again.
+	 * List the jobs that a retry of the given dead letters would run again: those dead
+	 * letters, and the related jobs that failed with them.
 	 */
 	public static List<UUID> relatedDeadLetters(SchemaJdbc jdbc, List<UUID> jobIds) {
 		return findJobsRetriedTogether(jdbc, jobIds, NO_JOB_ID);
@@ -157,8 +163,9 @@ public final class Retries {
 	/**
 	 * An operator's request to retry dead letters.
 	 *
-	 * @param digest the hash of the request id
-	 * @param audit the actor and the reason
+	 * @param digest the hash of the request id, by which a repeat of the request is
+	 * recognized
+	 * @param audit who requested the retry, and why
 	 */
 	public record Request(String digest, Audit audit) {
 
@@ -178,6 +185,11 @@ public final class Retries {
 	public record SliceResult(List<UUID> retried, Set<UUID> repeated) {
 	}
 
+	/**
+	 * The facts that decide whether a job can be retried. {@code repeated} means that the
+	 * same request has already retried it, {@code successor} is the job that has taken
+	 * over its work, and {@code obstacle} names any other failed precondition.
+	 */
 	private record JobRetryState(UUID id, boolean dead, boolean dismissed, boolean repeated, @Nullable UUID successor,
 			@Nullable String obstacle) {
 

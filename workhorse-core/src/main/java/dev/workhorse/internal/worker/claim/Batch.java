@@ -79,6 +79,9 @@ public final class Batch {
 		return this.handler;
 	}
 
+	/**
+	 * Return the memory limit for the payloads and results of this batch.
+	 */
 	public BatchBudget budget() {
 		return this.budget;
 	}

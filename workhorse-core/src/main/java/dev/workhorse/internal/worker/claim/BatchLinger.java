@@ -87,8 +87,9 @@ final class BatchLinger {
 	record Claimable(Set<String> types, int maxJobs, Duration untilNext) {
 
 		/**
-		 * Shorten the wait before the next claim, so that jobs that were held back to
-		 * fill a batch, or cut off by {@code maxJobs}, are claimed in time.
+		 * Shorten the wait before the next claim: to zero if this claim took
+		 * {@code maxJobs} jobs, since more may be ready, and otherwise to at most the
+		 * time until a job type that waits for a full batch may be claimed.
 		 */
 		SlotClaim adjust(SlotClaim claim) {
 			Duration wait = (claim.jobs().size() == this.maxJobs) ? Duration.ZERO : this.untilNext;

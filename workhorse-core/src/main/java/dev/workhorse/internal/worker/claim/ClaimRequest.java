@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param ahead for a claim that prefetches jobs before threads are free, the types that
  * it may take; {@code null} for an ordinary claim, which takes any of {@code types}
  * @param maxJobs how many jobs to claim at most
- * @param after the queue positions after which to begin reading, in order; each applies
- * up to the priority of the next one
+ * @param after the cursors from which to read the queue, in claim order; the claim reads
+ * from each cursor until it reaches the priority of the next cursor
  */
 public record ClaimRequest(String queue, Collection<String> types, @Nullable Collection<String> ahead, int maxJobs,
 		List<ClaimCursor> after) {

@@ -28,20 +28,23 @@ final class ConcurrencyKeyScanCursor {
 	private static final Duration PAUSE_PER_KEY = Duration.ofNanos(100_000);
 
 	/**
-	 * The min time between two portions of the background scan of keys. It is less than
-	 * the usual poll interval, so that the claim after each poll reads a portion.
+	 * The min time between two steps of the background scan of all concurrency keys. A
+	 * step runs as part of a claim. The time is less than the usual poll interval, so
+	 * that the claim after each poll runs a step.
 	 */
 	private static final Duration MIN_SLICE_INTERVAL = Duration.ofMillis(500);
 
 	/**
-	 * The max time between two portions of the background scan of keys. It is more than
-	 * the usual poll interval, so that an extra claim is rarely needed just to continue
-	 * the scan.
+	 * The max time between two steps of the background scan of all concurrency keys. A
+	 * step runs as part of a claim. The time is more than the usual poll interval, so
+	 * that an extra claim is rarely needed just to continue the scan.
 	 */
 	private static final Duration MAX_SLICE_INTERVAL = Duration.ofMillis(1_100);
 
+	/** Tells whether a long transaction in the database holds back vacuum. */
 	private final OldSnapshot snapshot;
 
+	/** The negated priority at which the scan of concurrency keys has stopped. */
 	private int cursorRank = Short.MIN_VALUE;
 
 	private String cursorKey = RoundRobinCursor.BEFORE_ALL_KEYS;
@@ -82,6 +85,10 @@ final class ConcurrencyKeyScanCursor {
 		return this.cursorRank == Short.MIN_VALUE;
 	}
 
+	/**
+	 * Add the SQL parameters that say which batch of concurrency keys, if any, the next
+	 * claim scans.
+	 */
 	void addSliceParameters(ObjectNode search) {
 		this.claimReadsSlice = (this.remainingPasses > 0) ? untilNextSlice().isZero()
 				: !this.snapshot.exists() && remainingOf(MIN_SLICE_INTERVAL).isZero();

@@ -13,13 +13,14 @@ import dev.workhorse.internal.worker.claim.ConcurrencyKeyScanCursor.Slice;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code search_keys.sql} has found out about the concurrency keys of a queue.
+ * The result of {@code search_keys.sql}, which looks for the concurrency keys of a queue
+ * that can start a job.
  *
  * @param keys the keys that can start a job now, {@code null} if there are too many to
  * track
- * @param ranks the negated priorities that it has read
+ * @param ranks the job priorities that the search has read, negated
  * @param missedJobs whether it could not check the keys of all new jobs
- * @param rateBlocksKey whether a used-up rate blocks a key that it has checked
+ * @param rateBlocksKey whether an exhausted rate limit blocks a key that it has checked
  * @param at the database's time
  * @param untilExpiry how long until an earlier job start stops counting against a rate
  * limit

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * or jobs that have just become ready
  * @param untilRateAllows how long until the used-up rate of the queue or of a skipped key
  * allows another start, {@code null} if none is used up
- * @param progress the facts that let later claims read less
+ * @param progress the start of the oldest running job and the keys that can start a job,
+ * which let the next claim read fewer rows
  */
 record LimitedClaim(Claim claim, int capacity, RoundRobinCursor stop, boolean stoppedEarly, boolean skippedBusyKey,
 		@Nullable Duration untilRateAllows, Progress progress) {
@@ -60,19 +61,22 @@ record LimitedClaim(Claim claim, int capacity, RoundRobinCursor stop, boolean st
 	}
 
 	/**
-	 * Whether the claim includes a job with a limited concurrency key.
+	 * Whether the claim includes a job whose concurrency key is subject to a concurrency
+	 * or rate limit.
 	 */
 	boolean hasJobWithLimitedKey() {
 		return jobs().stream().anyMatch((job) -> job.limitedConcurrencyKey() != null);
 	}
 
 	/**
-	 * What a claim has found out that lets later claims read fewer rows.
+	 * By-products of a claim from a queue with concurrency or rate limits. The next claim
+	 * uses them to skip index entries of ended jobs, and concurrency keys that cannot
+	 * start a job.
 	 *
-	 * @param earliestStart the earliest start of the running jobs, {@code null} if it did
-	 * not count them
-	 * @param openKeys its report on the concurrency keys that can start a job,
-	 * {@code null} if it did not look for them
+	 * @param earliestStart when the oldest running job of the queue started, {@code null}
+	 * if the claim did not count the running jobs
+	 * @param openKeys the concurrency keys that can start a job, {@code null} if the
+	 * claim did not search for them
 	 */
 	record Progress(@Nullable Instant earliestStart, @Nullable KeyReport openKeys) {
 	}

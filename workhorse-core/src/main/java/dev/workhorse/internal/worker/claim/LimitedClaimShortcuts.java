@@ -7,10 +7,10 @@ import java.util.Optional;
  * Claims jobs for free handler threads from a queue with limits, and avoids the costly
  * statement of {@link LimitedClaims} where a cheaper one gives the same result:
  * <ul>
- * <li>The end of a job causes a claim that usually finds nothing. So a claim for which no
- * job was announced first checks whether the queue has any ready job. That pre-check
- * loses no wake-up: a claim can take only jobs that its snapshot shows as ready, and a
- * job that becomes ready later wakes the dispatcher again in either case.
+ * <li>The end of a job causes a claim that usually finds nothing. So unless the node was
+ * notified of a ready job, a claim first checks whether the queue has any ready job. That
+ * pre-check loses no wake-up: a claim can take only jobs that its snapshot shows as
+ * ready, and a job that becomes ready later wakes the dispatcher again in either case.
  * <li>If the only limit is the concurrency per key, and all ready jobs fit into the
  * claim, {@code claim-few-jobs.sql} takes every job that can start. No key has to wait
  * for another then, so the round robin stays where it is.
@@ -35,8 +35,8 @@ final class LimitedClaimShortcuts {
 	private final ShortcutBackOff fewJobs = new ShortcutBackOff();
 
 	/**
-	 * Whether a job was announced since the last claim began. The flag only chooses the
-	 * cheaper statement, so a wrong value delays no job.
+	 * Whether this node was notified of a ready job since the last claim began. The flag
+	 * only chooses the cheaper statement, so a wrong value delays no job.
 	 */
 	private volatile boolean jobAnnounced = true;
 

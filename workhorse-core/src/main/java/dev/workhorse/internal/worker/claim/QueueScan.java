@@ -9,13 +9,16 @@ import dev.workhorse.internal.worker.scan.ScanOverlap;
 
 /**
  * Decides where each claim of one queue begins to read. That is where the previous claim
- * stopped ({@link QueueCursors}), or earlier if the {@link ScanOverlap} requires
- * re-reading a period, to find jobs that were committed late.
+ * stopped ({@link QueueCursors}), or earlier to find jobs that were committed only after
+ * a claim had passed their due time. {@link ScanOverlap} decides how much earlier.
  */
 final class QueueScan {
 
 	private final int typeCount;
 
+	/**
+	 * Decides how far back each claim reads again, to find jobs that were committed late.
+	 */
 	private final ScanOverlap overlap;
 
 	private final QueueCursors cursors = new QueueCursors();

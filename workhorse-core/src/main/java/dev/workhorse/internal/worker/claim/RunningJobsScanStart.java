@@ -19,12 +19,13 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 final class RunningJobsScanStart {
 
 	/**
-	 * How much further back than strictly needed the next count of running jobs looks.
-	 * This covers claims by nodes that take the queue's advisory lock late, or not at
-	 * all.
+	 * A safety margin for the count of running jobs, which reads only jobs that started
+	 * after a certain time. Moving that time back covers jobs claimed by nodes that take
+	 * the queue's advisory lock late, or not at all.
 	 */
 	private static final Duration LOOKBACK_MARGIN = Duration.ofSeconds(1);
 
+	/** Tells whether a long transaction in the database holds back vacuum. */
 	private final OldSnapshot snapshot;
 
 	private Instant earliestRunningStart = ScanOverlap.START;

@@ -4,23 +4,31 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Suspends a {@linkplain LimitedClaimShortcuts shortcut} that keeps failing, because each
- * failure costs a statement in addition to the claim. The suspension doubles with each
- * failure in a row. It is counted in claims that take jobs instead of in time, so an idle
- * node does not retry. Used by the dispatcher's thread only.
+ * Suspends a {@linkplain LimitedClaimShortcuts shortcut}, a cheap SQL statement that is
+ * tried before the full claim, if it keeps failing to make the full claim unnecessary.
+ * Each such failure costs an extra statement. The suspension doubles with each failure in
+ * a row. It is counted in claims that take jobs instead of in time, so an idle node does
+ * not retry. Used by the dispatcher's thread only.
  */
 final class ShortcutBackOff {
 
-	/** The longest suspension, in claims that take jobs. */
+	/**
+	 * The max number of claims for which a failing shortcut (a cheaper claim statement)
+	 * is skipped. Only claims that take jobs count.
+	 */
 	static final int MAX_SUSPENDED_CLAIMS = 64;
 
 	private int suspendedClaims;
 
-	/** The first failure suspends nothing, because it may be a coincidence. */
+	/**
+	 * For how many claims to skip the shortcut (a cheaper claim statement) after its next
+	 * failure. Starts at 0, because a single failure may be a coincidence.
+	 */
 	private int nextSuspension;
 
 	/**
-	 * Run the shortcut, unless it is suspended.
+	 * Try a cheaper statement (shortcut) in place of the full claim, unless it is
+	 * suspended because it has kept failing.
 	 * @param shortcut returns an empty result if it fails
 	 * @return empty if the shortcut is suspended or has failed
 	 */

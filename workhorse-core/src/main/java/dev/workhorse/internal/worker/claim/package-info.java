@@ -1,23 +1,31 @@
 /**
- * Claims jobs, in the order and within the limits of their queue, and forms batches.
+ * Claims jobs for this node, in the order and within the concurrency and rate limits of
+ * their queue, and groups them into batches.
  * <p>
- * A job that is claimed for a free handler thread uses up an attempt. A job that is
- * prefetched before a thread is free has {@code job_run.ahead} set, until a heartbeat or
- * a checkpoint shows that it has begun. A job's count of node {@code crashes} starts
- * again after a checkpoint, since a workflow may outlive many nodes. Limits also count
- * handlers that still run after their attempt has ended: the transaction that ends such
- * an attempt inserts a row into {@code lingering_handler}. In an ordered queue, only the
- * first job of each concurrency key can be claimed, whatever its state, so the order does
- * not depend on when jobs are made ready.
+ * A claim for a free handler thread uses up one of the job's attempts. A node can also
+ * prefetch a job before a thread is free. The column {@code job_run.ahead} marks such a
+ * job until a heartbeat or a checkpoint shows that its handler has begun. The column
+ * {@code crashes} counts how often a job's node has died. A checkpoint resets this count,
+ * because a long workflow may outlive many nodes.
  * <p>
- * A queue with limits has two claim statements, and {@code LimitedClaimShortcuts} chooses
- * between them. Both take the same locks, and count and order jobs with the same stored
- * functions, so nodes can use them side by side.
+ * A handler may keep running after its attempt has ended. It still counts against the
+ * limits, because the transaction that ends the attempt records it in the table
+ * {@code lingering_handler}.
  * <p>
- * The class {@code ClaimScanState} only narrows down where a claim of a queue with limits
- * looks. Limits and order are checked under locks, so it can delay a job but never start
- * a wrong one. The exception is the count of running jobs for the limit of a whole queue,
- * which relies on {@code RunningJobsScanStart} being exact.
+ * An ordered queue runs the jobs of each concurrency key one at a time. Only the first
+ * job of a key can be claimed: even while it is not ready, later jobs wait for it. The
+ * order therefore does not depend on when jobs become ready.
+ * <p>
+ * A queue with limits is claimed with {@code claim-within-limits.sql} or, if it has few
+ * ready jobs, the cheaper {@code claim-few-jobs.sql}. {@code LimitedClaimShortcuts}
+ * chooses between them. Both take the same locks, and count and order jobs with the same
+ * stored functions, so different nodes can use them at the same time.
+ * <p>
+ * {@code ClaimScanState} remembers which rows the next claim can skip. If it is out of
+ * date, a job may start late, but never against a limit or out of order, because the SQL
+ * checks both under locks. There is one exception: to enforce the limit of a whole queue,
+ * a claim counts only the running jobs that started since the time kept by
+ * {@code RunningJobsScanStart}, so that time must never be too late.
  */
 @NullMarked
 package dev.workhorse.internal.worker.claim;

@@ -1,5 +1,5 @@
--- Copies the prerequisites of redriven dead letters (:ids) to the new jobs that redrive them (:new_ids), together with
--- the progress and results of the dependency checks so far.
+-- A redrive reruns dead letters (:ids) as new jobs (:new_ids). This gives each new job the same prerequisites (the jobs
+-- that it depends on), and copies how far they have been checked and how they ended.
 -- Locks: the caller has locked the dead letters.
 -- Indexes: job_waiter_pk, job_link_pk.
 with redrive as materialized (

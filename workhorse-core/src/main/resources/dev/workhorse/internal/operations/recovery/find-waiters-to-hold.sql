@@ -1,6 +1,6 @@
 -- After dead letters were retried or redriven, finds the dependent jobs that must be blocked again until their
 -- prerequisites end. The candidates are the recovered jobs themselves, and their dependents that have not started. A
--- candidate must be blocked if it has never been unblocked, or if one of its prerequisites is live again.
+-- candidate must be blocked if it has never been unblocked, or if one of its prerequisites is no longer finished.
 -- A dependent is not blocked if a later job with its concurrency key cannot be blocked too, because that later job
 -- would then overtake it.
 -- Locks: these jobs, then their job_run rows. It skips locked ones, which are being promoted, claimed or cancelled.

@@ -1,6 +1,6 @@
--- Moves the keys of redriven dead letters (:ids) to the new jobs that redrive them (:new_ids), so that later requests
--- with those keys find the new jobs. An idempotency or throttle key stays with its dead letter, unless an operator had
--- released it.
+-- Moves keys, such as dedupe and debounce keys, from dead letters (:ids) to the new jobs that rerun them (:new_ids), so
+-- that later requests with those keys find the new jobs. An idempotency or throttle key stays with its dead letter,
+-- unless an operator had released it.
 -- Locks: the caller has locked the dead letters.
 -- Index: job_pk.
 with holder as materialized (

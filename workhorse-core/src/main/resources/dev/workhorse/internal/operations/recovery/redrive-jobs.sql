@@ -1,9 +1,9 @@
 -- Redrives dead letters: creates a new job with the same content for each, without the deadline, and records which job
 -- redrives which. The new job keeps the original due time if that is in the future. Returns one row per given job, in
 -- the given order.
--- No job is created if the same request has already redriven the dead letter, or if another job has taken over its key
--- or the work of a failed ancestor. With :in_bulk, dead letters that were already redriven or dismissed are skipped
--- too. For a job that a newer job has replaced, the statement only returns that newer job.
+-- No job is created if the same request has already redriven the dead letter, or if another job now has its key or has
+-- replaced a failed ancestor (a parent job, at any depth). With :in_bulk, dead letters that were already redriven or
+-- dismissed are skipped too. For a job that a newer job has replaced, the statement only returns that newer job.
 -- Locks: the caller has locked the jobs and their ancestors. Waits for an open transaction with the same request.
 -- Indexes: job_pk, job_outcome_pk, job_redrive_request_uq, job_event_pk, job_failure_pk.
 with moment as materialized (

@@ -1,5 +1,5 @@
--- After child jobs were retried, lets their live parents wait for them again with a full timeout, by deleting the old
--- waits. A parent that is scheduled for a retry because a child failed becomes due now.
+-- After child jobs were retried, lets their unfinished parents wait for them again with a full timeout, by deleting the
+-- parents' old rows in job_wait. A parent that is scheduled for a retry because a child failed becomes due now.
 -- Locks: the parents' job_run rows, then their waits. It skips running and locked parents, whose next attempt finds the
 -- child anyway. The caller has locked the ancestors' jobs.
 -- Indexes: job_pk, job_run_pk, job_wait_pk, job_event_pk.

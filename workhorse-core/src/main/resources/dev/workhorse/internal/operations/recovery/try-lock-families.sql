@@ -1,7 +1,7 @@
--- Tries to lock the given jobs and their ancestors for a retry or redrive. Stops at the first job that another
--- transaction has locked, and returns its id, or no row if all are locked now. Until the transaction ends, no request
--- can take these jobs' keys, and nobody else can recover a job with the same ancestors. For a redrive, the original
--- dead letter and its ancestors are locked too.
+-- Tries to lock the given jobs and their ancestors (parent jobs, at any depth) for a retry or a redrive (a rerun as a
+-- new job). Stops at the first job that another transaction has locked, and returns its id, or no row if all are locked
+-- now. Until the transaction ends, no request can take these jobs' keys, and nobody else can recover a job with the
+-- same ancestors. For a redrive, the original dead letter and its ancestors are locked too.
 -- Locks: the jobs; never waits.
 -- Index: job_pk.
 with recursive family as (

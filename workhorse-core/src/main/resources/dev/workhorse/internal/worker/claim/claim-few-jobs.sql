@@ -1,10 +1,10 @@
 -- Claims every job that can start, from a queue whose only limit is the concurrency per key, if the queue has at most
 -- :max_jobs ready jobs. This is the fast path of claim-within-limits.sql: all jobs fit into the claim, so the
 -- concurrency keys need no round robin.
--- Returns no row if the queue is paused. Otherwise it returns at least one row, with the unsorted jobs. found is the
--- number of jobs that lock_few_jobs has selected, or null if the queue has too many ready jobs and nothing was claimed.
--- If fewer jobs are claimed than found, this statement's snapshot cannot see the others. busy means that a key was
--- locked.
+-- Returns no row if the queue is paused. Otherwise it returns at least one row, with the unsorted jobs. The column
+-- found is the number of jobs that the function lock_few_jobs has selected, or null if the queue has too many ready
+-- jobs and nothing was claimed. If fewer jobs are claimed than found, this statement's snapshot cannot see the others.
+-- The column busy is true if another transaction had locked a key.
 -- Locks: the keys' advisory locks and the job_run rows, and skips those that are locked.
 -- Indexes: job_run_ready_idx, job_run_holder_idx, job_run_order_idx, job_run_pk, queue_control_pk, job_pk.
 with few as materialized (

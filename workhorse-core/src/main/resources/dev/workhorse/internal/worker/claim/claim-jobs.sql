@@ -1,8 +1,8 @@
 -- Claims ready jobs of a queue that has no limits, by priority, then due time, then id. Claims nothing while the queue
--- is paused. The scan begins at the given cursors, to skip dead index entries (see next-in-line.part.sql). Returns one
--- row per job, unsorted, or a single row without a job.
--- left_since is the earliest due time of the jobs that were skipped because of a pause or a lingering handler (one that
--- still runs after its attempt ended). The caller must not move a cursor past that time.
+-- is paused. The scan begins at the given cursors, to skip the index entries of already claimed jobs that await vacuum
+-- (see next-in-line.part.sql). Returns one row per job, unsorted, or a single row without a job.
+-- The column left_since is the earliest due time of the jobs that were skipped because of a pause or a lingering
+-- handler (one that still runs after its attempt ended). The caller must not move a cursor past that time.
 -- When only one job is claimed, most of the cost is initializing plan nodes and columns, even unused ones. So jobs with
 -- and without a concurrency key share one scan node, and rare work is left to stored functions.
 -- Locks: up to :max_jobs job_run rows with a concurrency key and as many without; skips locked ones.

@@ -1,13 +1,13 @@
 -- Claims ready jobs of a queue that has concurrency or rate limits, as many as those limits allow.
--- With limits per concurrency key (:in_turns), the keys of each priority are visited round robin, beginning where the
--- last claim stopped. If :search is set, the function search_keys first finds the keys that may start a job, and only
--- those are visited. The visit stops when it has found enough jobs, or has skipped :max_skipped_keys keys at their
--- limit. All other jobs are read in queue order, from the given cursors. If more jobs are found than may start, jobs
--- with and without a key have the same chance.
+-- With limits per concurrency key (:in_turns is true), the keys of each priority are visited round robin, beginning
+-- where the last claim stopped. If :search is set, the function search_keys first finds the keys that may start a job,
+-- and only those are visited. The visit stops when it has found enough jobs, or has skipped :max_skipped_keys keys at
+-- their limit. All other jobs are read in queue order, from the given cursors. If more jobs are found than may start,
+-- jobs with and without a key have the same chance.
 -- Returns no row if the queue is paused. Otherwise it returns at least one row, with the unsorted jobs, the queue's
--- capacity and the round-robin cursor for the next claim. busy means that a key was locked, or that the visit found
--- jobs which this statement's snapshot cannot see. left_since is the earliest due time of the jobs that must wait for a
--- lingering handler (one that still runs after its attempt ended).
+-- capacity and the round-robin cursor for the next claim. The column busy is true if another transaction had locked a
+-- key, or if the round robin found jobs which this statement's snapshot cannot see. left_since is the earliest due time
+-- of the jobs that must wait for a lingering handler (one that still runs after its attempt ended).
 -- Locks: the queue's advisory lock if the whole queue has a limit, and waits for it; then the keys' advisory locks and
 -- the job_run rows, and skips those that are locked.
 -- Indexes: job_run_ready_idx, job_run_turn_idx, job_run_running_idx, job_run_holder_idx, job_run_order_idx, job_run_pk,

@@ -1,7 +1,8 @@
 -- A subquery that selects and locks the first ready jobs of a queue, either those with a concurrency key or those
 -- without. Earlier claims leave dead index entries until vacuum runs. To skip those, it reads the index in ranges
 -- ("stretches"), each from one of the given cursors up to the priority of the next cursor.
--- Expects queue_state (capacity, held_back) and kind (keyless) to the left of a lateral join.
+-- Expects, to the left of a lateral join, queue_state (capacity: the max number of jobs; held_back: the ids of jobs to
+-- skip) and kind (keyless: whether to select the jobs without a concurrency key).
 select ready.*
 from (
   select

@@ -26,8 +26,8 @@ import org.springframework.util.function.SingletonSupplier;
 /**
  * Keeps events of different classes from being treated as duplicates when they reach one
  * listener with the same {@code @JobKey} value. The first event uses the key in the
- * listener's scope, where nodes of earlier releases look for it. An event of another
- * class then uses the key in a separate scope for that class.
+ * listener's scope (key namespace), where nodes of earlier releases look for it. An event
+ * of another class then uses the key in a separate scope for that class.
  */
 final class EventIdempotencyKeys {
 
@@ -93,8 +93,8 @@ final class EventIdempotencyKeys {
 			return storedEvent != null && storedEvent.getClass() == event.getClass();
 		}
 		catch (PayloadException ex) {
-			// The stored event has a class that only another version of the application
-			// knows, so it differs from this event's class.
+			// The earlier event with this key has a class that exists only in another
+			// version of the application, so it cannot be this event's class.
 			return false;
 		}
 	}

@@ -91,8 +91,8 @@ public record Parameter<T>(String name, Function<String, T> parser, JsonShape sh
 		SINGLE,
 
 		/**
-		 * A single value, or an array, whose elements the parser receives separated by
-		 * commas.
+		 * A single value or an array. The parameter's parser receives an array as one
+		 * comma-separated string.
 		 */
 		LIST,
 

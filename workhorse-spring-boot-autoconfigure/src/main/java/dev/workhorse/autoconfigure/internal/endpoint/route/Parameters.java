@@ -22,7 +22,9 @@ public final class Parameters {
 	/** The id that makes a retry, a redrive or the start of a job safe to repeat. */
 	public static final Parameter<String> REQUEST_ID = Parameter.text("requestId");
 
-	/** The {@code next} cursor of the previous page. */
+	/**
+	 * The cursor of the page to read: the value of {@code next} in the previous response.
+	 */
 	public static final Parameter<String> PAGE_CURSOR = Parameter.text("after");
 
 	/** The page size. */

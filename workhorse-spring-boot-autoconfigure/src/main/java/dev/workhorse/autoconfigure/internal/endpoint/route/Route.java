@@ -99,7 +99,8 @@ public record Route(OperationType type, String path, @Nullable String action, Li
 	public interface PerStoreQuery {
 
 		/**
-		 * Run the request against one job store, the one that is selected on this thread.
+		 * Run the request against one job store, which the caller has made the current
+		 * store of this thread.
 		 * @return what was found in that store, or {@code null} if it has no match
 		 */
 		@Nullable ExtendedDescriptor ask(RouteRequest request);

@@ -74,8 +74,8 @@ public final class Router {
 		if (route == null || question == null) {
 			throw StoreSelection.unknownStore();
 		}
-		// Validate the request up front, so that bad input is refused even if no store
-		// answers.
+		// Validate the request up front, so that bad input is refused even if no job
+		// store is reachable.
 		RouteRequest request = read(route, call);
 		ExtendedDescriptor answers = new ExtendedDescriptor(
 				this.allStores.runInEachStore(() -> question.ask(read(route, call))));

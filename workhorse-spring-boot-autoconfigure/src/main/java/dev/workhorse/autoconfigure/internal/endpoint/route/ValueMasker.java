@@ -61,7 +61,8 @@ public final class ValueMasker {
 	/**
 	 * Mask the sensitive values in an event filter, which maps JSON pointers to the
 	 * values that an awaited event must have. The value of a pointer such as
-	 * {@code /card/number} is sanitized under the key {@code payload.card.number}.
+	 * {@code /card/number} is passed to the application's sanitizing functions as
+	 * {@code payload.card.number}.
 	 */
 	public @Nullable Object maskEventFilter(@Nullable String json) {
 		Object filter = maskJson("filter", json);
