@@ -20,7 +20,7 @@ final class CallSites {
 
 	private static final StackWalker STACK = StackWalker.getInstance(Option.RETAIN_CLASS_REFERENCE);
 
-	private static final String CORE_LOCATION = codeLocation(Queue.class);
+	private static final String CORE_MODULE_LOCATION = codeLocation(Queue.class);
 
 	private static final Set<String> WORKHORSE_LOCATIONS = Stream
 		.of(Queue.class, WorkhorseAutoConfiguration.class, ReachedCrashPoint.class)
@@ -44,7 +44,7 @@ final class CallSites {
 						(inCore) ? callee + "()" : null);
 			}
 			callee = frame.getMethodName();
-			inCore |= codeLocation(frame.getDeclaringClass()).equals(CORE_LOCATION);
+			inCore |= codeLocation(frame.getDeclaringClass()).equals(CORE_MODULE_LOCATION);
 		}
 		return new Site("", null);
 	}

@@ -58,7 +58,7 @@ final class EmitForwarder {
 
 	private final String stubBody;
 
-	private volatile boolean warnedOfRealStore;
+	private volatile boolean warnedOfNonTestStore;
 
 	EmitForwarder(JdbcTemplate jdbc, String testSchema, String emitSchema) {
 		this.jdbc = jdbc;
@@ -74,16 +74,16 @@ final class EmitForwarder {
 	void installStub() {
 		String found = this.jdbc.queryForObject(sql(FIND_EMIT_FUNCTION_BODY), String.class);
 		if (found != null && !found.startsWith(STUB_BODY_PREFIX + OwnSchema.PREFIX)) {
-			warnOfRealStore();
+			warnOfNonTestStore();
 		}
 		else if (!this.stubBody.equals(found)) {
 			this.jdbc.execute(sql(CREATE_STUB));
 		}
 	}
 
-	private void warnOfRealStore() {
-		if (!this.warnedOfRealStore) {
-			this.warnedOfRealStore = true;
+	private void warnOfNonTestStore() {
+		if (!this.warnedOfNonTestStore) {
+			this.warnedOfNonTestStore = true;
 			logger.warn(
 					"The test database has a real job store, so events from SQL go there and not to JobTester. "
 							+ "Use a database without it, or run 'drop function {}.emit' after your migrations",

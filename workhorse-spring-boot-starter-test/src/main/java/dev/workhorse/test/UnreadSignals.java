@@ -31,12 +31,12 @@ final class UnreadSignals {
 		if (job == null || job.state() != JobState.SUCCEEDED || job.erasure() != null) {
 			return Optional.empty();
 		}
-		List<String> names = names(workhorse, jobId);
+		List<String> names = unreadSignalNames(workhorse, jobId);
 		return (names.isEmpty()) ? Optional.empty() : Optional
 			.of("Job '%s' (%s) succeeded without reading its signals %s".formatted(job.type(), jobId, names));
 	}
 
-	private static List<String> names(Workhorse workhorse, UUID jobId) {
+	private static List<String> unreadSignalNames(Workhorse workhorse, UUID jobId) {
 		Set<String> names = new TreeSet<>();
 		String next = null;
 		do {

@@ -24,9 +24,9 @@ final class ClosedDeadLetters {
 	private static final SqlStatement MARK_CLOSED_LETTERS = SqlStatement.load(ClosedDeadLetters.class,
 			"mark-closed-letters.sql");
 
-	private static final Cursor START = new Cursor(null, new UUID(0, 0), false);
+	private static final Cursor INITIAL_CURSOR = new Cursor(null, new UUID(0, 0), false);
 
-	private volatile Cursor cursor = START;
+	private volatile Cursor cursor = INITIAL_CURSOR;
 
 	/**
 	 * Flag the dead letters in the next batch that were redriven or replaced by a newer
@@ -39,7 +39,7 @@ final class ClosedDeadLetters {
 			List<Cursor> next = jdbc.query(MARK_CLOSED_LETTERS, values,
 					(row, index) -> new Cursor(SqlValues.instant(row, "finished_at"), row.getObject("id", UUID.class),
 							row.getLong("marked") > 0));
-			this.cursor = (next.isEmpty()) ? START : next.get(0);
+			this.cursor = (next.isEmpty()) ? INITIAL_CURSOR : next.get(0);
 		}
 		while (this.cursor.flaggedAny() && !stopping.getAsBoolean());
 	}

@@ -24,15 +24,15 @@ final class MissedPrerequisiteEndScan {
 
 	private static final int JOBS_PER_CALL = 1_000;
 
-	private static final UUID START = new UUID(0, 0);
+	private static final UUID INITIAL_CURSOR = new UUID(0, 0);
 
-	private volatile UUID cursor = START;
+	private volatile UUID cursor = INITIAL_CURSOR;
 
-	void checkNextSlice(SchemaJdbc jdbc) {
+	void checkNextBatch(SchemaJdbc jdbc) {
 		List<UUID> next = jdbc.query(NOTICE_MISSED_ENDS,
 				new MapSqlParameterSource("after", this.cursor).addValue("max_jobs", JOBS_PER_CALL),
 				(row, index) -> row.getObject("job_id", UUID.class));
-		this.cursor = (next.isEmpty()) ? START : next.get(0);
+		this.cursor = (next.isEmpty()) ? INITIAL_CURSOR : next.get(0);
 	}
 
 }

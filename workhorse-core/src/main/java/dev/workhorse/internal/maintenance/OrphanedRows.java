@@ -28,11 +28,11 @@ final class OrphanedRows {
 
 	private static final int ROWS_PER_CALL = 1_000;
 
-	private static final UUID START = new UUID(0, 0);
+	private static final UUID INITIAL_CURSOR = new UUID(0, 0);
 
 	private final SqlStatement statement;
 
-	private volatile UUID cursor = START;
+	private volatile UUID cursor = INITIAL_CURSOR;
 
 	private OrphanedRows(SqlStatement statement) {
 		this.statement = statement;
@@ -50,11 +50,11 @@ final class OrphanedRows {
 		return new OrphanedRows(REMOVE_ORPHANED_ORIGINS);
 	}
 
-	void removeFromNextSlice(SchemaJdbc jdbc) {
+	void removeFromNextBatch(SchemaJdbc jdbc) {
 		List<UUID> next = jdbc.query(this.statement,
 				new MapSqlParameterSource("after", this.cursor).addValue("max_rows", ROWS_PER_CALL),
 				(row, index) -> row.getObject("job_id", UUID.class));
-		this.cursor = (next.isEmpty()) ? START : next.get(0);
+		this.cursor = (next.isEmpty()) ? INITIAL_CURSOR : next.get(0);
 	}
 
 }

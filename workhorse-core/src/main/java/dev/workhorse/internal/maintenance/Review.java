@@ -28,7 +28,7 @@ public final class Review extends Loop {
 	 */
 	private final Runnable checks;
 
-	private final MissedPrerequisiteEndScan missedEnds = new MissedPrerequisiteEndScan();
+	private final MissedPrerequisiteEndScan missedPrerequisiteEnds = new MissedPrerequisiteEndScan();
 
 	public Review(SchemaJdbc jdbc, Runnable checks) {
 		super("review");
@@ -44,7 +44,7 @@ public final class Review extends Loop {
 	@Override
 	protected Duration round() {
 		this.checks.run();
-		this.missedEnds.checkNextSlice(this.jdbc);
+		this.missedPrerequisiteEnds.checkNextBatch(this.jdbc);
 		return INTERVAL;
 	}
 

@@ -57,7 +57,7 @@ public final class SetupReport {
 
 	private final SetupWarnings warnings;
 
-	private final Duration validity;
+	private final Duration reportTimeToLive;
 
 	private volatile @Nullable StoredWarnings lastStoredWarnings;
 
@@ -69,7 +69,7 @@ public final class SetupReport {
 		this.jdbc = jdbc;
 		this.node = node;
 		this.warnings = warnings;
-		this.validity = RENEWAL_INTERVAL.plus(maxInterval).multipliedBy(2);
+		this.reportTimeToLive = RENEWAL_INTERVAL.plus(maxInterval).multipliedBy(2);
 	}
 
 	/**
@@ -88,7 +88,7 @@ public final class SetupReport {
 
 	private MapSqlParameterSource values(List<Entry> warnings) {
 		RetentionSettings retention = this.node.retention();
-		return new MapSqlParameterSource("id", this.id).addValue("valid_ms", this.validity.toMillis())
+		return new MapSqlParameterSource("id", this.id).addValue("valid_ms", this.reportTimeToLive.toMillis())
 			.addValue("succeeded_ms", retention.succeeded().toMillis())
 			.addValue("failed_ms", retention.failed().toMillis())
 			.addValue("cancelled_ms", retention.cancelled().toMillis())

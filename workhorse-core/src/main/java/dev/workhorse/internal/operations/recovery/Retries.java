@@ -77,7 +77,7 @@ public final class Retries {
 					state.requireDeadLetter();
 					List<UUID> group = lockJobsRetriedTogether(session.jdbc(), lock, named,
 							(state.dismissed()) ? jobId : NO_JOB_ID);
-					makeLiveAgain(session, group, request);
+					requeueDeadLetters(session, group, request);
 					return new RetryResult(group);
 				}));
 	}
@@ -102,7 +102,7 @@ public final class Retries {
 				Set<UUID> counted = (relatives.isEmpty()) ? Set.of()
 						: alreadyRetriedIds(readRetryStates(session.jdbc(), relatives, request, true));
 				inOrder.addAll(relatives);
-				makeLiveAgain(session, List.copyOf(inOrder), request);
+				requeueDeadLetters(session, List.copyOf(inOrder), request);
 				inOrder.removeAll(counted);
 			}
 			return new SliceResult(List.copyOf(inOrder), alreadyRetriedIds(states));
@@ -151,7 +151,7 @@ public final class Retries {
 		return group;
 	}
 
-	private void makeLiveAgain(Session session, List<UUID> group, Request request) {
+	private void requeueDeadLetters(Session session, List<UUID> group, Request request) {
 		SchemaJdbc jdbc = session.jdbc();
 		MapSqlParameterSource values = request.values(group);
 		jdbc.update(RESTART_WAITS, values);

@@ -55,11 +55,11 @@ final class ConcurrencyKeyScanCursor {
 	 */
 	private int remainingPasses;
 
-	private long lastSliceAt = NodeClock.nanos();
+	private long lastKeysScannedAt = NodeClock.nanos();
 
-	private int lastSliceSize;
+	private int lastScannedKeyCount;
 
-	private boolean claimReadsSlice;
+	private boolean currentClaimScansKeys;
 
 	ConcurrencyKeyScanCursor(OldSnapshot snapshot) {
 		this.snapshot = snapshot;
@@ -78,7 +78,7 @@ final class ConcurrencyKeyScanCursor {
 		this.cursorRank = Short.MIN_VALUE;
 		this.cursorKey = RoundRobinCursor.BEFORE_ALL_KEYS;
 		this.remainingPasses = 0;
-		this.lastSliceSize = 0;
+		this.lastScannedKeyCount = 0;
 	}
 
 	private boolean isAtStart() {
@@ -90,9 +90,9 @@ final class ConcurrencyKeyScanCursor {
 	 * claim scans.
 	 */
 	void addSliceParameters(ObjectNode search) {
-		this.claimReadsSlice = (this.remainingPasses > 0) ? untilNextSlice().isZero()
+		this.currentClaimScansKeys = (this.remainingPasses > 0) ? untilNextSlice().isZero()
 				: !this.snapshot.exists() && remainingOf(MIN_SLICE_INTERVAL).isZero();
-		search.put("slice", (this.claimReadsSlice) ? KEYS_PER_SLICE : 0)
+		search.put("slice", (this.currentClaimScansKeys) ? KEYS_PER_SLICE : 0)
 			.put("after_rank", this.cursorRank)
 			.put("after_key", this.cursorKey);
 	}
@@ -103,12 +103,12 @@ final class ConcurrencyKeyScanCursor {
 	 * @return whether this one slice covered all keys
 	 */
 	boolean advancePastSlice(Slice slice) {
-		if (!this.claimReadsSlice) {
+		if (!this.currentClaimScansKeys) {
 			return false;
 		}
 		boolean whole = isAtStart() && slice.size() < KEYS_PER_SLICE;
-		this.lastSliceAt = NodeClock.nanos();
-		this.lastSliceSize = slice.size();
+		this.lastKeysScannedAt = NodeClock.nanos();
+		this.lastScannedKeyCount = slice.size();
 		if (slice.size() < KEYS_PER_SLICE) {
 			this.cursorRank = Short.MIN_VALUE;
 			this.cursorKey = RoundRobinCursor.BEFORE_ALL_KEYS;
@@ -127,13 +127,13 @@ final class ConcurrencyKeyScanCursor {
 	 */
 	Duration untilNextSlice() {
 		if (this.remainingPasses > 0) {
-			return remainingOf(PAUSE_PER_KEY.multipliedBy(this.lastSliceSize));
+			return remainingOf(PAUSE_PER_KEY.multipliedBy(this.lastScannedKeyCount));
 		}
 		return (this.snapshot.exists()) ? SlotClaim.UNTIL_WOKEN : remainingOf(MAX_SLICE_INTERVAL);
 	}
 
 	private Duration remainingOf(Duration interval) {
-		return Duration.ofNanos(Math.max(0, this.lastSliceAt + interval.toNanos() - NodeClock.nanos()));
+		return Duration.ofNanos(Math.max(0, this.lastKeysScannedAt + interval.toNanos() - NodeClock.nanos()));
 	}
 
 	/**

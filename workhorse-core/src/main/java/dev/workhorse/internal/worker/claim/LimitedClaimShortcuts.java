@@ -30,15 +30,15 @@ final class LimitedClaimShortcuts {
 
 	private final LimitedClaims limitedClaims;
 
-	private final ShortcutBackOff preCheck = new ShortcutBackOff();
+	private final ShortcutBackOff emptyQueueCheckBackOff = new ShortcutBackOff();
 
-	private final ShortcutBackOff fewJobs = new ShortcutBackOff();
+	private final ShortcutBackOff fewJobsClaimBackOff = new ShortcutBackOff();
 
 	/**
 	 * Whether this node was notified of a ready job since the last claim began. The flag
 	 * only chooses the cheaper statement, so a wrong value delays no job.
 	 */
-	private volatile boolean jobAnnounced = true;
+	private volatile boolean notifiedOfReadyJob = true;
 
 	LimitedClaimShortcuts(PostgresClaims claims, QueueSettings settings, LimitedClaims limitedClaims) {
 		this.claims = claims;
@@ -47,29 +47,29 @@ final class LimitedClaimShortcuts {
 	}
 
 	void onJobReady() {
-		this.jobAnnounced = true;
+		this.notifiedOfReadyJob = true;
 		this.limitedClaims.onJobReady();
 	}
 
 	SlotClaim claim(ClaimRequest request) {
 		SlotClaim claim = tryShortcuts(request).orElseGet(() -> this.limitedClaims.claim(request));
 		if (!claim.jobs().isEmpty()) {
-			this.preCheck.onJobsClaimed();
-			this.fewJobs.onJobsClaimed();
+			this.emptyQueueCheckBackOff.onJobsClaimed();
+			this.fewJobsClaimBackOff.onJobsClaimed();
 		}
 		return claim;
 	}
 
 	private Optional<SlotClaim> tryShortcuts(ClaimRequest request) {
-		boolean announced = this.jobAnnounced;
-		this.jobAnnounced = false;
+		boolean announced = this.notifiedOfReadyJob;
+		this.notifiedOfReadyJob = false;
 		if (!this.limitedClaims.allowsShortcuts()) {
 			return Optional.empty();
 		}
 		Optional<SlotClaim> claim = (announced) ? Optional.empty()
-				: this.preCheck.attempt(() -> claimNothingIfEmpty(request.queue()));
+				: this.emptyQueueCheckBackOff.attempt(() -> claimNothingIfEmpty(request.queue()));
 		if (claim.isEmpty() && this.settings.limitsOnlyConcurrencyPerKey()) {
-			claim = this.fewJobs.attempt(() -> claimFewJobs(request));
+			claim = this.fewJobsClaimBackOff.attempt(() -> claimFewJobs(request));
 		}
 		if (claim.isPresent()) {
 			this.limitedClaims.forgetFreedKeys();

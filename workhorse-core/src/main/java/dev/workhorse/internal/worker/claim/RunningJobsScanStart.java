@@ -30,7 +30,7 @@ final class RunningJobsScanStart {
 
 	private Instant earliestRunningStart = ScanOverlap.START;
 
-	private long countedAt = NodeClock.nanos();
+	private long runningJobsCountedAt = NodeClock.nanos();
 
 	private long claimSentAt;
 
@@ -44,7 +44,7 @@ final class RunningJobsScanStart {
 			.addValue("running_since",
 					ScanOverlap
 						.toSqlTimestamp((this.snapshot.exists()) ? this.earliestRunningStart : ScanOverlap.START))
-			.addValue("counted_ms_ago", LOOKBACK_MARGIN.plusNanos(this.claimSentAt - this.countedAt).toMillis());
+			.addValue("counted_ms_ago", LOOKBACK_MARGIN.plusNanos(this.claimSentAt - this.runningJobsCountedAt).toMillis());
 	}
 
 	/**
@@ -56,7 +56,7 @@ final class RunningJobsScanStart {
 	void rememberEarliestStart(@Nullable Instant earliestStart) {
 		if (earliestStart != null) {
 			this.earliestRunningStart = earliestStart.minus(LOOKBACK_MARGIN);
-			this.countedAt = this.claimSentAt;
+			this.runningJobsCountedAt = this.claimSentAt;
 		}
 	}
 

@@ -18,7 +18,7 @@ final class ShortcutBackOff {
 	 */
 	static final int MAX_SUSPENDED_CLAIMS = 64;
 
-	private int suspendedClaims;
+	private int claimsUntilShortcutRetry;
 
 	/**
 	 * For how many claims to skip the shortcut (a cheaper claim statement) after its next
@@ -33,7 +33,7 @@ final class ShortcutBackOff {
 	 * @return empty if the shortcut is suspended or has failed
 	 */
 	Optional<SlotClaim> attempt(Supplier<Optional<SlotClaim>> shortcut) {
-		if (this.suspendedClaims > 0) {
+		if (this.claimsUntilShortcutRetry > 0) {
 			return Optional.empty();
 		}
 		Optional<SlotClaim> claim = shortcut.get();
@@ -41,14 +41,14 @@ final class ShortcutBackOff {
 			this.nextSuspension = 0;
 		}
 		else {
-			this.suspendedClaims = this.nextSuspension;
+			this.claimsUntilShortcutRetry = this.nextSuspension;
 			this.nextSuspension = Math.min(MAX_SUSPENDED_CLAIMS, Math.max(1, 2 * this.nextSuspension));
 		}
 		return claim;
 	}
 
 	void onJobsClaimed() {
-		this.suspendedClaims = Math.max(0, this.suspendedClaims - 1);
+		this.claimsUntilShortcutRetry = Math.max(0, this.claimsUntilShortcutRetry - 1);
 	}
 
 }
