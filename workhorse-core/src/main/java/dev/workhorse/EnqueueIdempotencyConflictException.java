@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 public class EnqueueIdempotencyConflictException extends WorkhorseException {
 
-	/** Maximum number of pointers reported for a payload. */
+	/**
+	 * Maximum number of JSON pointers reported for the places where two payloads differ.
+	 */
 	public static final int MAX_POINTERS = 20;
 
 	/** How the two requests differ. */

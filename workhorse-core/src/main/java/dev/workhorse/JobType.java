@@ -34,8 +34,8 @@ public @interface JobType {
 	/**
 	 * Whether the {@link JobKey} is held only while its job is unfinished, as with
 	 * {@link EnqueueOptions#whileUnfinished(Idempotency)}. The payload must have a
-	 * {@code JobKey}, and {@link #ttl()} must be empty. {@code Conductor} refuses to use
-	 * such a key.
+	 * {@code JobKey}, and {@link #ttl()} must be empty. Such a key works with
+	 * {@code Queue.enqueue}; {@code Conductor.invoke} refuses it.
 	 * @return whether the key is free as soon as its job has ended
 	 */
 	boolean keyWhileUnfinished() default false;
@@ -46,15 +46,15 @@ public @interface JobType {
 	 * concurrency for the queue is 0. Repeats of earlier requests are still recognized
 	 * after you add or change the queue.
 	 * <p>
-	 * The queue also applies to children, groups, recurring jobs, listeners and
-	 * subscribers, but not to a {@code Subscription} that you build yourself. A
-	 * listener's {@code queue = "default"} counts as not set. Share the payload's class
-	 * with all callers: if a caller uses another class and its node lacks the handler,
-	 * the job goes into {@code default}.
+	 * The queue also applies to child jobs, groups of jobs, recurring jobs, and the jobs
+	 * of event listeners and subscribers, but not to a {@code Subscription} that you
+	 * build yourself. A listener's {@code queue = "default"} counts as not set. Share the
+	 * payload's class with all callers: if a caller uses another class and its node lacks
+	 * the handler, the job goes into {@code default}.
 	 * <p>
-	 * Do not repeat the queue in the options of {@code Conductor}. A queue that is named
-	 * in those options is part of the key, so calls with and without the option do not
-	 * replace each other.
+	 * If you start jobs with {@code Conductor.invoke}, do not repeat the queue in its
+	 * options. A queue that is named in those options is part of the key that identifies
+	 * related calls, so calls with and without the option do not replace each other.
 	 * @return the queue; empty means {@code default}
 	 */
 	String queue() default "";

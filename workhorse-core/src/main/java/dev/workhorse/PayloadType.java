@@ -255,8 +255,8 @@ public final class PayloadType {
 					: null;
 		}
 		catch (InvalidRequestException ex) {
-			// Earlier releases refused this payload, so they cannot have stored a key for
-			// it.
+			// The proxy's own fields give no valid key. Earlier releases of Workhorse
+			// read those fields, so they refused this payload and stored no key for it.
 			return null;
 		}
 	}

@@ -1,11 +1,13 @@
 /**
  * The {@code workhorse} endpoint.
  * <p>
- * An unknown member in a request body gets status 400 for signals, {@code /dead-letters},
- * {@code /bulk-actions}, {@code /limits} and queues, except {@code requestId} on a queue.
- * A member that contradicts the path or the query always gets status 400. An action on a
- * queue without jobs and nodes answers with {@code warnings}, or with status 400 if its
- * name differs from that of a known queue only in upper and lower case.
+ * An unknown JSON field in the body gets status 400 in requests that send a signal to a
+ * job, act on a queue, or go to {@code /dead-letters}, {@code /bulk-actions} or
+ * {@code /limits}. An action on a queue ignores the field {@code requestId}. A field that
+ * contradicts the URL's path or query string always gets status 400. If a queue has no
+ * jobs and no node works on it, an action on it answers with {@code warnings}, or with
+ * status 400 if the queue's name differs from that of a known queue only in upper and
+ * lower case.
  */
 @NullMarked
 package dev.workhorse.autoconfigure.actuate;

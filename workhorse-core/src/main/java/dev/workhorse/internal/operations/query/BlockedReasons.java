@@ -37,6 +37,9 @@ public final class BlockedReasons {
 	/** After this many failed attempts or postponements, a job needs attention. */
 	public static final int ATTEMPTS_NEEDING_ATTENTION = 3;
 
+	/**
+	 * Lists the reasons why jobs are not running, other than the limits of their queue.
+	 */
 	private static final SqlStatement FIND_HOLDS = SqlStatement.load(BlockedReasons.class, "find-holds.sql");
 
 	private static final SqlStatement FIND_REACHED_LIMITS = SqlStatement.load(BlockedReasons.class,
@@ -103,6 +106,9 @@ public final class BlockedReasons {
 		return (rate != null) ? rate.period().toMillis() : null;
 	}
 
+	/**
+	 * A job that is not running, with one reason why, or {@code null} if none was found.
+	 */
 	private record Row(UUID blockedJobId, String queue, boolean ready, @Nullable JobHold reason) {
 
 		static Row read(ResultSet row, boolean ready) throws SQLException {

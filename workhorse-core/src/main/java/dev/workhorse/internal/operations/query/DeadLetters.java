@@ -29,11 +29,17 @@ public final class DeadLetters {
 
 	private static final SqlStatement LIST_DEAD_LETTERS = SqlStatement.load(DeadLetters.class, "list-dead-letters.sql");
 
+	/**
+	 * Checks cheaply whether there may be any dead letter that still needs attention.
+	 */
 	private static final SqlStatement FIND_OPEN_LETTER = SqlStatement.load(DeadLetters.class, "find-open-letter.sql");
 
 	private static final SqlStatement GROUP_DEAD_LETTERS = SqlStatement.load(DeadLetters.class,
 			"group-dead-letters.sql");
 
+	/**
+	 * Checks whether there may be more dead letters than the counting queries scan.
+	 */
 	private static final SqlStatement FIND_UNCOUNTED_LETTER = SqlStatement.load(DeadLetters.class,
 			"find-uncounted-letter.sql");
 

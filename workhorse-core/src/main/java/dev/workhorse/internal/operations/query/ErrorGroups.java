@@ -40,6 +40,10 @@ final class ErrorGroups {
 		return readGroup(row, null, List.of(), row.getLong("held_by_failure_handler"), 0);
 	}
 
+	/**
+	 * Read the error of jobs that keep failing, and are each replaced (superseded) by a
+	 * newer job.
+	 */
 	static ErrorGroup readSupersededGroup(ResultSet row) throws SQLException {
 		return readGroup(row, null, List.of(), 0, 0);
 	}
@@ -65,6 +69,10 @@ final class ErrorGroups {
 		return LongStream.of(failuresPerMinute).boxed().toList();
 	}
 
+	/**
+	 * A group of retrying jobs with the same error, and whether the query stopped at a
+	 * limit.
+	 */
 	private record Row(ErrorGroup group, boolean capped) {
 	}
 

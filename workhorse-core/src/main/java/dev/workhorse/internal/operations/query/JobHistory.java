@@ -77,6 +77,10 @@ final class JobHistory {
 		return new Excerpt<>(rows.subList(Math.max(0, rows.size() - max), rows.size()), rows.size() > max);
 	}
 
+	/**
+	 * A failed attempt, with the node that ran it, its root cause and its stored log
+	 * lines.
+	 */
 	private record Failure(int attempt, Instant at, @Nullable String node, @Nullable String cause, List<String> log,
 			long droppedLines) implements FailedAttempt {
 	}

@@ -48,6 +48,10 @@ public final class KeyQueries {
 
 	private static final Pattern DIGEST_PREFIX_PATTERN = Pattern.compile("[0-9a-f]{12,64}");
 
+	/**
+	 * The predicted outcome of a request whose key no job owns: it is accepted, whatever
+	 * its content.
+	 */
 	private static final Forecast FREE_KEY_FORECAST = new Forecast(EnqueueOutcome.ACCEPTED.label(),
 			EnqueueOutcome.ACCEPTED.label());
 
@@ -81,6 +85,9 @@ public final class KeyQueries {
 				forecasts);
 	}
 
+	/**
+	 * Read the job that owns a key, such as an idempotency key.
+	 */
 	private static Holder readHolder(ResultSet row) throws SQLException {
 		return new Holder(row.getObject("id", UUID.class), row.getString("key_mode"),
 				JobState.of(row.getString("state")), SqlValues.instant(row, "created_at"),
@@ -176,6 +183,11 @@ public final class KeyQueries {
 				KeyDigest.text(row.getBytes("key_hash")), mode, row.getObject("id", UUID.class), expiry);
 	}
 
+	/**
+	 * The job that owns a key, and the facts that decide the outcome of the next request
+	 * with that key: whether the job has yet to start, whether its data was erased, and
+	 * whether it uses {@code Debounce.followUp()}.
+	 */
 	private record KeyOwnerState(Holder holder, boolean unstarted, boolean erased, boolean followUp) {
 	}
 

@@ -44,6 +44,10 @@ public final class SentSignals {
 		return ListedRow.of(row, signal, signal.at(), row.getObject("id", UUID.class));
 	}
 
+	/**
+	 * A listed signal, and whether the payloads up to this one have reached the page's
+	 * size limit in bytes.
+	 */
 	private record Row(ListedRow<SentSignal> signal, boolean fillsPage) {
 	}
 

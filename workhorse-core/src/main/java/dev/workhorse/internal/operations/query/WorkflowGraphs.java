@@ -44,6 +44,9 @@ public final class WorkflowGraphs {
 
 	private final WorkflowJobs jobs;
 
+	/**
+	 * The max number of jobs and dependencies to visit when reading one workflow's graph.
+	 */
 	private final int maxWalkedJobsAndLinks;
 
 	private final int maxRows;
@@ -110,6 +113,9 @@ public final class WorkflowGraphs {
 		return List.copyOf(nodes);
 	}
 
+	/**
+	 * Summarize the jobs of one graph node that are in the same state.
+	 */
 	private static WorkflowGraph.Part part(List<Vertex> vertices, Map<UUID, WorkflowJob> firsts) {
 		Vertex first = vertices.get(0);
 		return new Part(first.state, vertices.stream().mapToLong((vertex) -> vertex.jobs).sum(), firsts.get(first.id));
@@ -140,6 +146,9 @@ public final class WorkflowGraphs {
 	private record Graph(List<WorkflowGraph.Node> nodes, boolean isCapped) implements WorkflowGraph {
 	}
 
+	/**
+	 * A node of the drawn workflow graph, which stands for one or more similar jobs.
+	 */
 	private record Node(int stage, List<WorkflowGraph.Edge> edges, List<WorkflowGraph.Part> parts,
 			@Nullable String type, @Nullable UUID groupId, @Nullable UUID parentId, int steps,
 			boolean hasGivenJob) implements WorkflowGraph.Node {
@@ -148,6 +157,10 @@ public final class WorkflowGraphs {
 	private record Edge(int from, String kind) implements WorkflowGraph.Edge {
 	}
 
+	/**
+	 * The jobs of one graph node that are in the same state: their number, and the first
+	 * of them.
+	 */
 	private record Part(String state, long jobs, @Nullable WorkflowJob first) implements WorkflowGraph.Part {
 	}
 

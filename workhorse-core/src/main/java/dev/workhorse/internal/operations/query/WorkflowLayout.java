@@ -101,8 +101,9 @@ final class WorkflowLayout {
 				}
 			}
 		}
-		// Move each job without incoming edges to the layer just before its earliest
-		// follower. This keeps the members of a group together.
+		// Move each job without incoming edges to the layer just before the earliest job
+		// that it has an edge to. This keeps jobs that were enqueued as one group
+		// together in the drawing.
 		followers.forEach((vertex, later) -> {
 			if (vertex.incoming.isEmpty()) {
 				vertex.layer = later.stream().mapToInt((follower) -> follower.layer).min().orElseThrow() - 1;

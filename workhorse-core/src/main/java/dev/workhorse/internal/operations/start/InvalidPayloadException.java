@@ -3,8 +3,8 @@ package dev.workhorse.internal.operations.start;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown if the application's class or validator refuses a typed payload. The exception's
- * message quotes no data.
+ * Thrown if the application's payload class or validator refuses a payload that an
+ * operator has entered. The exception's message quotes no data.
  */
 public final class InvalidPayloadException extends RuntimeException {
 

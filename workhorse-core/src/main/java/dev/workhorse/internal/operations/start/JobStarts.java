@@ -32,8 +32,9 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Starts jobs for operators in one job store. The job goes through the ordinary enqueue.
- * The same transaction records who started the job, and dismisses a copied dead letter.
+ * Enqueues a job that an operator starts by hand in one job store: a new job, or a copy
+ * of a stored one. The same transaction records who started the job. If the copied job is
+ * a dead letter, it is dismissed (taken off the list of dead letters).
  */
 public final class JobStarts {
 
@@ -45,16 +46,23 @@ public final class JobStarts {
 
 	private static final SqlStatement RECORD_START = SqlStatement.load(JobStarts.class, "record-start.sql");
 
+	/**
+	 * If the payload has no key, the id of the operator's request serves as the
+	 * idempotency key. This is the scope (namespace) of such keys.
+	 */
 	private static final String REQUEST_KEY_SCOPE = "workhorse.start";
 
 	/**
-	 * The max wait for a key that another transaction has locked. That transaction may in
-	 * turn wait for the locked original. The wait is shorter than PostgreSQL's default
-	 * {@code deadlock_timeout}, so that the operator's request fails, and not the
-	 * application's transaction.
+	 * How long to wait for the new job's idempotency key if another transaction has
+	 * locked it. That transaction may in turn wait for our lock on the job that is being
+	 * copied. The wait is shorter than PostgreSQL's default {@code deadlock_timeout}, so
+	 * that the operator's request fails, and not the application's transaction.
 	 */
 	private static final Duration MAX_KEY_WAIT = Duration.ofMillis(500);
 
+	/**
+	 * Finds the {@code JobStarts} for the current job store of a {@code Workhorse}.
+	 */
 	private static volatile Function<Object, @Nullable JobStarts> accessor = (workhorse) -> null;
 
 	private final CallerTransaction transaction;
@@ -65,8 +73,14 @@ public final class JobStarts {
 
 	private final TypedPayloads payloads;
 
+	/**
+	 * Takes a dead letter off the list of dead letters once an operator has copied it.
+	 */
 	private final Dismissals dismissals;
 
+	/**
+	 * Releases an existing job's idempotency key, so that the new job can have it.
+	 */
 	private final KeyControl keys;
 
 	public JobStarts(CallerTransaction transaction, KeyHasher hasher, Queue queue, TypedPayloads payloads) {
@@ -79,8 +93,9 @@ public final class JobStarts {
 	}
 
 	/**
-	 * Register how {@link #of} finds the instance. {@code Workhorse} calls this, because
-	 * a public method on {@code Workhorse} would become part of the API.
+	 * Register the function with which {@link #of} gets the {@code JobStarts} of a
+	 * {@code Workhorse}. {@code Workhorse} registers this function instead of having a
+	 * public getter, which would become part of the API.
 	 */
 	public static void register(Function<Object, @Nullable JobStarts> accessor) {
 		JobStarts.accessor = accessor;
@@ -127,8 +142,9 @@ public final class JobStarts {
 		return this.hasher.digest(KeySpace.START, List.of(parts)).bytes();
 	}
 
-	// Repeats are found by the request's id, and not by the job's key. A @JobKey cannot
-	// tell a repeat from the application's request, and may be free again by now.
+	// Start the job unless an earlier request with the same id has done so. The payload's
+	// @JobKey cannot detect such a repeat: the application may have enqueued a job with
+	// the same key, or the key may be free again by now.
 	private StartResult startOnce(Session session, Start start) {
 		MapSqlParameterSource values = new MapSqlParameterSource("request", start.requestHash())
 			.addValue("content", start.contentHash())
@@ -183,8 +199,9 @@ public final class JobStarts {
 		return result;
 	}
 
-	// A copied dead letter passes its key on without a confirmation, because the copy
-	// replaces that dead letter.
+	// If another job owns the idempotency key, take the key from it only if the operator
+	// has named that job in releaseKeyOf, or if it is the dead letter that is being
+	// copied, which the copy replaces.
 	private StartResult enqueueAndTakeKey(Start start, @Nullable Original original) {
 		StartResult result = enqueue(start, original);
 		if (result.outcome() != Outcome.KEY_HELD) {
@@ -211,20 +228,22 @@ public final class JobStarts {
 			return new StartResult((result.isAccepted()) ? Outcome.CREATED : Outcome.KEY_HELD, result.jobId());
 		}
 		catch (EnqueueIdempotencyConflictException ex) {
-			// Answer as for an equal payload, so that the outcome reveals nothing about
-			// the payload of the key's owner, which the operator may not be allowed to
-			// see.
+			// Another job owns the key and has different content. Return the same outcome
+			// as if the content were equal, so as to reveal nothing about that job's
+			// payload, which the operator may not be allowed to see.
 			return new StartResult(Outcome.KEY_HELD, ex.existingJobId());
 		}
 	}
 
 	/**
-	 * A request whose payload has been read.
+	 * An operator's request to start a job, with its deserialized payload and the hashes
+	 * that detect a repeated request.
 	 *
 	 * @param request the request
 	 * @param payload the payload, as an instance of the handler's class
 	 * @param requestHash the hash of the request's id
-	 * @param contentHash the hash of the type, the original and the payload
+	 * @param contentHash the hash of the job type, the id of the job to copy, and the
+	 * payload
 	 */
 	@SuppressWarnings("ArrayRecordComponent")
 	private record Start(StartRequest request, @Nullable Object payload, byte[] requestHash, String contentHash) {

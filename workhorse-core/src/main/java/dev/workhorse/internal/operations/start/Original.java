@@ -20,8 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param traceContext its trace and MDC values as JSON text
  * @param failed whether it has failed permanently
  * @param dismissed whether an operator has dismissed it
- * @param successor the redrive or newer job that has taken over after its failure
- * @param obstacle the result of the SQL function {@code recovery_obstacle}
+ * @param successor the job that has taken over its work after its failure: a newer job,
+ * or one created to run it again (a redrive)
+ * @param obstacle why it cannot be run again, such as {@code erased}, if there is a
+ * reason; from the SQL function {@code recovery_obstacle}
  */
 record Original(UUID id, String queue, @Nullable String concurrencyKey, List<String> tags,
 		@Nullable String traceContext, boolean failed, boolean dismissed, @Nullable UUID successor,

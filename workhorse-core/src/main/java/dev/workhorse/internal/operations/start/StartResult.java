@@ -25,25 +25,33 @@ public record StartResult(Outcome outcome, @Nullable UUID jobId) {
 		/** The same request created the job earlier. */
 		REPEATED,
 
-		/** A different request with the same id created the job. */
+		/** The request's id was already used to start a job with different content. */
 		REQUEST_ID_OF_ANOTHER_JOB,
 
-		/** The job holds the payload's key. */
+		/** No job was created, because an existing job owns the same idempotency key. */
 		KEY_HELD,
 
 		/** Another transaction has locked the payload's key. */
 		KEY_BUSY,
 
-		/** The job has taken over the work of the original, which had failed. */
+		/**
+		 * The job to copy has failed, and another job has already taken over its work.
+		 */
 		NEWER_JOB,
 
-		/** The original was retried or dismissed after the operator saw it. */
+		/**
+		 * The job to copy is no longer an unresolved dead letter: it was retried or
+		 * dismissed after the operator saw it.
+		 */
 		NOT_A_DEAD_LETTER,
 
-		/** A failure handler is still undoing steps of the original or a relative. */
+		/**
+		 * A failure handler (code that cleans up after a job has failed) is still undoing
+		 * steps of the job to copy, or of a related job.
+		 */
 		FAILURE_JOB_OPEN,
 
-		/** The original was erased or removed. */
+		/** The job to copy no longer exists, or its data was erased. */
 		ERASED;
 
 		public String label() {

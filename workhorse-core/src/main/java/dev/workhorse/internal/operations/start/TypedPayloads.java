@@ -12,17 +12,26 @@ import dev.workhorse.payload.PayloadCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a payload that an operator has typed as the class of this node's handler, with
- * the checks that also apply to the answer to a signal.
+ * Converts JSON that an operator has entered into the payload class of this node's
+ * handler. The JSON is checked as strictly as the payload of a signal that a person sends
+ * to a waiting job.
  */
 public final class TypedPayloads {
 
 	private final Supplier<Map<String, HandlerDefinition>> handlers;
 
+	/**
+	 * Builds the JSON Schema of a payload class, and checks JSON that a person has
+	 * entered against that class.
+	 */
 	private final TypedAnswers answers;
 
 	private final PayloadCodec codec;
 
+	/**
+	 * Create a reader for the payloads that operators enter. {@code answers} provides the
+	 * JSON Schemas and the validation.
+	 */
 	public TypedPayloads(Supplier<Map<String, HandlerDefinition>> handlers, TypedAnswers answers, PayloadCodec codec) {
 		this.handlers = handlers;
 		this.answers = answers;

@@ -1,5 +1,6 @@
 /**
- * Starts a new job for an operator, from a typed payload or as a copy of a stored job.
+ * Starts a new job for an operator, from a payload that the operator has entered or as a
+ * copy of a stored job.
  */
 @NullMarked
 package dev.workhorse.internal.operations.start;

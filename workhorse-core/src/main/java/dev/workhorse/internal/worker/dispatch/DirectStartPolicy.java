@@ -32,11 +32,19 @@ public record DirectStartPolicy(Map<String, QueueDispatcher> dispatchers, Result
 	 */
 	private static final int MAX_PAYLOAD_LENGTH = 8 * 1024;
 
+	/**
+	 * Offer a free handler thread to an enqueue call, so that its job starts on this node
+	 * at once. Return {@code null} if the job must wait for an ordinary claim.
+	 */
 	public @Nullable FreeSlot lendSlot(FreeSlot.NewJob job) {
 		QueueDispatcher dispatcher = this.dispatchers.get(job.definition().queue());
 		return (dispatcher != null) ? lendSlot(job, dispatcher, this::workerAllows) : null;
 	}
 
+	/**
+	 * Offer one of the dispatcher's free handler threads to an enqueue call if the job,
+	 * the worker and the queue allow an immediate start. Otherwise return {@code null}.
+	 */
 	static @Nullable FreeSlot lendSlot(FreeSlot.NewJob job, QueueDispatcher dispatcher, BooleanSupplier workerAllows) {
 		if (!jobAllows(job) || !workerAllows.getAsBoolean() || !queueAllows(dispatcher)) {
 			return null;

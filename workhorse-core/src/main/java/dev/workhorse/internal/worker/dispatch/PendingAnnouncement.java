@@ -15,10 +15,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class PendingAnnouncement {
 
+	/**
+	 * The notification of new jobs that has not been sent to the other nodes yet, if any.
+	 */
 	private @Nullable Pending pending;
 
+	/**
+	 * Whether a notification of new jobs was held back since the previous claim began.
+	 */
 	private boolean addedSinceLastClaim;
 
+	/**
+	 * Hold back a notification of new jobs, merged with any that is already held back.
+	 * {@code notifier} can send it to the other nodes later.
+	 */
 	synchronized void add(ScanHint scanHint, Consumer<ScanHint> notifier) {
 		this.pending = new Pending((this.pending != null) ? this.pending.scanHintNow().mergeWith(scanHint) : scanHint,
 				notifier, NodeClock.nanos());
@@ -50,6 +60,10 @@ final class PendingAnnouncement {
 		}
 	}
 
+	/**
+	 * An unsent notification of new jobs: its content, the callback that sends it, and
+	 * when it was last added to.
+	 */
 	private record Pending(ScanHint scanHint, Consumer<ScanHint> notifier, long since) {
 
 		ScanHint scanHintNow() {

@@ -1,7 +1,6 @@
--- A subquery for the ids of the jobs that wait for the job troubled.job_id, or have failed because of it: its
--- dependents, up to :max_awaited, and its parent. Returns no rows if a redrive or a newer job has taken over from that
--- job.
--- Expects troubled (job_id, failed).
+-- A subquery for the ids of the jobs that wait for a given job, or have failed because of it: up to :max_awaited jobs
+-- that have it as a prerequisite, and its parent. Returns no rows if another job has taken over the given job's work.
+-- Expects troubled (job_id, failed): the given job, and whether it is a dead letter.
 -- Indexes: job_link_job_idx, job_wait_pk, job_pk, job_run_pk, job_outcome_pk.
 select waiter_id
 from (

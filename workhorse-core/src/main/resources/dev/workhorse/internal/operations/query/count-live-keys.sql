@@ -1,8 +1,8 @@
--- Counts the keys that jobs currently own, by mode (idempotency, dedupe and so on). It counts exactly up to :max_rows
--- keys with an expiry, and as many without. With :max_rows keys or more, it estimates from a sample of about 2,000
--- table pages. The sample is repeatable, so that the estimate does not jump between calls.
--- Keys of the mode while-unfinished count as idempotency keys. Those of finished jobs get a null mode, so that they
--- count towards :max_rows but not in the result.
+-- Counts the enqueue keys that jobs currently own, by how they are used (their mode, such as idempotency). It counts
+-- exactly up to :max_rows keys with an expiry, and as many without. With :max_rows keys or more, it estimates from a
+-- sample of about 2,000 table pages. The sample is repeatable, so that the estimate does not jump between calls.
+-- Keys that are held only while their job is unfinished (the mode while-unfinished) count as idempotency keys. Those of
+-- finished jobs get a null mode, so that they count towards :max_rows but not in the result.
 -- Locks: none.
 -- Indexes: job_key_expiry_idx, job_run_pk.
 with counted as materialized (

@@ -1,8 +1,8 @@
 -- A subquery (job_id, due_at) for waiting jobs that should have been woken before overdue.at, but that no node has
 -- processed yet. Their event has arrived, or their child or prerequisite has ended. A job may appear more than once.
--- A dependent job is overdue no earlier than its own run_at. It is left out while one of its last 100 prerequisites is
--- unfinished, unless its deadline has passed.
--- Expects overdue (at), with one row.
+-- A job with prerequisites is overdue no earlier than its own run_at. It is left out while one of its last 100
+-- prerequisites is unfinished, unless its deadline has passed.
+-- Expects overdue (at), with one row: the time before which work counts as overdue.
 select awaiting.id as job_id, pending.emitted_at as due_at
 from (
   \ir pending-events.part.sql

@@ -1,7 +1,9 @@
--- Reads the job that owns a key, to explain what the next request with that key would do. live says whether the key has
--- yet to expire. unstarted says whether a debounced request, with the same options as the last one, would treat the job
--- as not yet started. That includes a job that waits for an earlier job of its key to end. A key of the mode
--- while-unfinished expires when its job ends, which counts as the end of the year 9999 while the job is live.
+-- Reads the job that owns an enqueue key, such as an idempotency key, to explain what the next request with that key
+-- would do.
+-- The column live says whether the key has yet to expire. A key that is held only while its job is unfinished (the mode
+-- while-unfinished) expires when the job ends; until then, its expiry is given as the end of the year 9999.
+-- The column unstarted says whether a debounced request, with the same options as the last one, would treat the job as
+-- not yet started. That includes a job that waits for an earlier job with the same key to end.
 -- Locks: none.
 -- Indexes: job_key_hash_uq, job_run_pk, job_outcome_pk, checkpoint_pk, job_event_pk.
 select

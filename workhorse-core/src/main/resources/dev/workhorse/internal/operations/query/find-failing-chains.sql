@@ -2,9 +2,9 @@
 -- by a newer one. Follows each chain from a live job back through up to ten jobs that it superseded, and reports the
 -- chains with at least :min_setbacks failed or postponed attempts in total. Returns one row with the latest error per
 -- recurring job, and otherwise per queue and job type.
--- The chains start at the last jobs of unsuccessful recurring jobs, and at the successors of the latest 50 jobs that
--- were superseded after a failure in the last hour. The search for those 50 stops after 5,000 superseded jobs, or after
--- 200 that had started.
+-- The search starts from the latest job of each recurring job whose last run did not succeed, and from the jobs that
+-- replaced the latest 50 jobs to be superseded after a failure in the last hour. The search for those 50 stops after
+-- 5,000 superseded jobs, or after 200 that had started.
 -- Locks: none.
 -- Indexes: job_outcome_finished_idx, job_pk, job_run_pk, job_newer_idx, job_outcome_pk, job_event_pk; it scans
 -- recurring_job.

@@ -1,5 +1,6 @@
 -- Finds the jobs that own the keys with the given hashes. Keys that an operator has released are left out.
--- So is a key of the mode while-unfinished whose job has ended, unless :with_finished is set.
+-- A key that is held only while its job is unfinished is left out once that job has ended, unless :with_finished is
+-- set.
 -- Locks: none.
 -- Indexes: job_key_hash_uq, job_run_pk.
 select id, key_scope, key_preview, key_hash, key_mode, key_expires_at

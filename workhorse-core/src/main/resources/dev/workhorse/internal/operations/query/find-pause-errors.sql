@@ -5,7 +5,8 @@
 -- - if none of those has an error, the first :max_scanned retrying jobs. For the latest :max_pauses such queues, it
 --   also searches the :max_letters dead letters just before the pause began, up to an hour back, and as many just
 --   after.
--- Every job returned is a dead letter or has a current_error, so an operator can find it by searching for that error.
+-- Every job returned is a dead letter or still has its error (see the function current_error), so an operator can find
+-- the job by searching for that error.
 -- Locks: none.
 -- Indexes: job_pk, job_run_pk, job_outcome_pk, job_event_pk, job_run_setback_idx, job_outcome_open_idx; it scans
 -- queue_control, which is small.

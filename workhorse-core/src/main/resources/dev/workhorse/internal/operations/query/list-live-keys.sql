@@ -1,8 +1,9 @@
 -- Lists a page of the keys that jobs currently own: first the keys that never expire, then the others by expiry, latest
 -- first. It scans up to :max_scanned rows after the cursor. If the scan reaches that limit, the last scanned row is
 -- returned too, so that the caller can continue from there. The column passes says whether a row matches.
--- Only dedupe keys never expire. Keys of the mode while-unfinished come last, because their rows include those of
--- finished jobs, which use up the scan. The redundant conditions on key_mode help the planner to estimate the rows.
+-- Only the deduplication keys of Conductor.invoke never expire. Keys that are held only while their job is unfinished
+-- (the mode while-unfinished) come last, because their rows include those of finished jobs, which use up the scan. The
+-- redundant conditions on key_mode help the planner to estimate the rows.
 -- Locks: none.
 -- Indexes: job_key_expiry_idx, job_run_pk.
 with unbounded as (

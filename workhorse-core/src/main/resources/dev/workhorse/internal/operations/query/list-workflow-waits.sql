@@ -1,9 +1,8 @@
--- Lists which jobs wait for which other jobs, for the list of workflows. The waiting job (waiter_id) is a blocked
--- dependent or group callback, a parent that waits for children, or a dead letter that would be retried together with
--- the awaited job.
--- Not every awaited job is listed. Each waiting job comes with the prerequisite whose end will trigger its next check,
--- the first :max_awaited jobs that are not known to have ended, and the dead letters and retrying jobs that
--- troubled-waits.part.sql finds.
+-- Lists pairs of a waiting job (waiter_id) and a job that it waits for (job_id), from which the list of workflows is
+-- built. A job waits for its prerequisites, its children, or, as the callback of a group of jobs, for the group's
+-- members. A dead letter counts as waiting for a job if the two would be retried together.
+-- Not every awaited job is listed, only: the prerequisite whose end will cause the waiting job to be checked again, the
+-- first :max_awaited jobs that are not known to have ended, and the awaited dead letters and retrying jobs.
 -- Each scan stops at :max_scanned rows, and the result at :max_rows. One extra row with a null waiter_id says, in the
 -- column capped, whether any of these limits was reached.
 -- Locks: none.

@@ -1,7 +1,7 @@
 -- A query that adds the state of the awaited job to each pair of a waiting job and an awaited job. The state is null if
--- the awaited job has ended and needs no attention. may_be_held says whether find-holds.sql may know a reason why the
--- awaited job is not running.
--- Expects listed (waiter_id, job_id).
+-- the awaited job has ended and needs no attention. The column may_be_held says whether the awaited job is ready,
+-- scheduled or queued behind another job, so that it is worth looking up why it is not running.
+-- Expects the pairs in listed (waiter_id, job_id).
 -- Indexes: job_run_pk, job_outcome_pk.
 select
   listed.waiter_id, listed.job_id, false as capped, (select workhorse.clock()) as at,

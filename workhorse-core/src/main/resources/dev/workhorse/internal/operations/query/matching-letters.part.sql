@@ -1,5 +1,7 @@
--- A table expression for the latest :max_scanned dead letters that were not dismissed, redriven or replaced, and that
--- may match the time range and error of a filter. See open_letters for the limits of that match.
+-- A table expression for the latest :max_scanned dead letters in a time range that still need attention: no operator
+-- has dismissed them, and no other job has taken over their work.
+-- The filter :error_type is only a rough check of the exception class, so the caller must still compare the error
+-- exactly.
 workhorse.open_letters(
   cast(:failed_from as timestamptz), cast(:failed_until as timestamptz), cast(:error_type as text),
   cast(:max_scanned as integer)

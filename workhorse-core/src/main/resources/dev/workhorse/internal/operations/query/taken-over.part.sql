@@ -1,5 +1,6 @@
--- A subquery for the ids of the dead letters whose work a redrive or a newer job has taken over. Expects letter (id,
--- parent_id, redrive_of, newer_id).
+-- A subquery for the ids of the dead letters whose work another job has taken over: a newer job, or a redrive (a job
+-- created to run a dead letter again). Expects the dead letters to check in letter (id, parent_id, redrive_of,
+-- newer_id).
 -- The function successor returns the job that has taken over, but it is slow. A job that was not taken over directly,
 -- and is not a redrive, has the same successor as its parent. So such jobs are grouped by parent, and the function is
 -- called once per parent, and not at all for jobs without a parent. "offset 0" keeps the planner from calling it before

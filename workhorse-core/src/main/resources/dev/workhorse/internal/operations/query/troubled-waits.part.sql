@@ -1,8 +1,9 @@
--- A subquery (job_id, waiter_id) for the jobs that wait for dead letters and retrying jobs, or have failed because of
--- them. Expects letter (job_id) and retrying (job_id).
--- It applies awaiting-jobs.part.sql to many jobs, and saves lookups in two ways. It skips jobs that have no live or
--- failed parent or dependent. And it treats jobs whose only relation is to the same waiting job as one set, with one
--- lookup. For a set of dead letters it returns only the oldest, which is enough to show that the waiting job is stuck.
+-- A subquery for pairs of a dead letter or retrying job (job_id) and a job that waits for it, or has failed because of
+-- it (waiter_id). Expects the dead letters in letter (job_id), and the retrying jobs in retrying (job_id).
+-- awaiting-jobs.part.sql finds the waiting jobs of a single job. To call it less often, this query skips jobs whose
+-- parent and dependents are neither unfinished nor failed. It also calls it only once for a set of jobs whose only
+-- relation is to the same waiting job. For such a set of dead letters it returns only the oldest, which is enough to
+-- show that the waiting job is stuck.
 -- Indexes: job_pk, job_link_job_idx, job_newer_idx, job_run_pk, job_outcome_pk, and those of awaiting-jobs.part.sql.
 with given (ids, failed) as materialized (
   values (array(select job_id from letter), true), (array(select job_id from retrying), false)

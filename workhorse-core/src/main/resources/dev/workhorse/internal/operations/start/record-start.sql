@@ -1,5 +1,6 @@
 -- Marks a job as started by an operator. The member "started" of job.options records who, why, the copied job and a
--- hash of the request's content. redrive_request gets the hash of the request's id, so that a repeat finds this job.
+-- hash of the request's content. The column redrive_request, despite its name, gets the hash of the request's id, so
+-- that a repeat of the request finds this job.
 -- A copy gets the trace context of its original instead of the operator's.
 -- Locks: the job, which this transaction has just inserted.
 -- Index: job_pk.

@@ -75,6 +75,10 @@ final class DiagnosisView {
 
 	}
 
+	/**
+	 * The JSON form of a period in a job's life, such as an attempt. {@code open} says
+	 * whether it still lasts.
+	 */
 	private record Span(String kind, @Nullable String name, @Nullable Integer attempt, Instant from, Instant until,
 			boolean open, @Nullable String ending, @Nullable UUID jobId) {
 
@@ -101,6 +105,9 @@ final class DiagnosisView {
 
 	}
 
+	/**
+	 * The JSON form of a child job. {@code holds} are the reasons why it is not running.
+	 */
 	private record Child(UUID id, String name, String state, @Nullable String errorType, @Nullable Object errorMessage,
 			List<BlockedReasons.BlockedReason> holds) {
 

@@ -30,8 +30,9 @@ import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
- * Starts a new job, or a copy of a stored one, if the application has listed its type.
- * The type is in the path, so that security rules can tell the types apart.
+ * The endpoint's routes with which an operator starts a new job, or a copy of a stored
+ * one, if its type is listed in {@code startable-types}. The type is in the URL's path,
+ * so that security rules can tell the types apart.
  */
 public final class NewJobRoutes {
 
@@ -39,12 +40,19 @@ public final class NewJobRoutes {
 
 	private static final Parameter<Boolean> ONLY_IF_DEAD_LETTER = Parameter.of("onlyIfDeadLetter", Boolean.class);
 
+	/**
+	 * The id of an existing job that may lose its idempotency key, if the new job needs
+	 * the same key.
+	 */
 	private static final Parameter<UUID> RELEASE_KEY_OF = Parameter.of("releaseKeyOf", UUID.class);
 
 	private final Workhorse workhorse;
 
 	private final Jobs jobs;
 
+	/**
+	 * The job types that the application allows operators to start or copy.
+	 */
 	private final StartableTypes types;
 
 	public NewJobRoutes(Workhorse workhorse, Jobs jobs, StartableTypes types) {
@@ -72,8 +80,9 @@ public final class NewJobRoutes {
 
 	private ActionDescriptor start(RouteRequest request) {
 		JobStarts starts = startsOf(request.name());
-		// Check the original even if the request has a payload of its own. That payload
-		// may have been read from the endpoint, with masks in place of values.
+		// Check that the caller may see the whole payload of the job to copy, even if the
+		// request has a payload of its own. That payload may have been read from the
+		// endpoint, with masks in place of values.
 		String stored = payloadOfOriginal(request);
 		String typed = request.get(TypedJson.PAYLOAD);
 		boolean onlyIfDeadLetter = request.get(ONLY_IF_DEAD_LETTER, false);
@@ -95,6 +104,10 @@ public final class NewJobRoutes {
 		}
 	}
 
+	/**
+	 * Return the service that starts jobs for operators. Refuse the request if the job
+	 * type is not allowed, or this node has no handler for it.
+	 */
 	private JobStarts startsOf(String type) {
 		if (!this.types.names().contains(type)) {
 			throw refusal("Jobs of the type '%s' cannot be started here. To allow it, add the type to %s."
@@ -140,8 +153,8 @@ public final class NewJobRoutes {
 		return payload;
 	}
 
-	// The message begins with the path of a field if one is known, so that the page can
-	// show the message at that field.
+	// Begin the error message with the path of the invalid payload field, if known, so
+	// that the form in the browser can show the message next to that field.
 	private static InvalidEndpointRequestException refusal(InvalidPayloadException ex, ValueMasker masker) {
 		String full = ex.applicationMessage();
 		String message = (full != null && masker.isUnmasked("error.message", full)) ? full
