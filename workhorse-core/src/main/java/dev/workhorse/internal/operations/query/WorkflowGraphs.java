@@ -74,7 +74,7 @@ public final class WorkflowGraphs {
 			return row.getBoolean("capped") || index + 1 == this.maxRows;
 		});
 		return (capped.isEmpty()) ? Optional.empty()
-				: Optional.of(new Graph(nodes(layout.computeNodes()), capped.contains(true)));
+				: Optional.of(new Graph(toGraphNodes(layout.computeNodes()), capped.contains(true)));
 	}
 
 	private static void addEdgeOrVertex(WorkflowLayout layout, ResultSet row) throws SQLException {
@@ -89,7 +89,7 @@ public final class WorkflowGraphs {
 		}
 	}
 
-	private List<WorkflowGraph.Node> nodes(List<MergedNode> folds) {
+	private List<WorkflowGraph.Node> toGraphNodes(List<MergedNode> folds) {
 		Map<Vertex, Integer> indexes = new HashMap<>();
 		for (int i = 0; i < folds.size(); i++) {
 			for (Vertex vertex : folds.get(i).vertices()) {
@@ -105,7 +105,7 @@ public final class WorkflowGraphs {
 			List<WorkflowGraph.Part> parts = groupVerticesByState(fold).stream()
 				.map((part) -> part(part, firsts))
 				.toList();
-			nodes.add(new Node(fold.stage(), edges(fold, nodes.size(), indexes), parts,
+			nodes.add(new Node(fold.stage(), incomingEdges(fold, nodes.size(), indexes), parts,
 					fold.common((vertex) -> vertex.type), fold.common((vertex) -> vertex.groupId),
 					fold.common((vertex) -> vertex.parentId), fold.steps(),
 					fold.vertices().stream().anyMatch((vertex) -> vertex.hasStart)));
@@ -131,7 +131,7 @@ public final class WorkflowGraphs {
 			.toList();
 	}
 
-	private static List<WorkflowGraph.Edge> edges(MergedNode fold, int index, Map<Vertex, Integer> indexes) {
+	private static List<WorkflowGraph.Edge> incomingEdges(MergedNode fold, int index, Map<Vertex, Integer> indexes) {
 		List<Edge> edges = fold.vertices()
 			.stream()
 			.flatMap((vertex) -> vertex.incoming.stream())

@@ -159,10 +159,10 @@ public final class JobStarts {
 			return earlier.get(0);
 		}
 		UUID original = start.request().original();
-		return (original != null) ? copy(session, start, original) : create(session, start, null);
+		return (original != null) ? copyStoredJob(session, start, original) : create(session, start, null);
 	}
 
-	private StartResult copy(Session session, Start start, UUID originalId) {
+	private StartResult copyStoredJob(Session session, Start start, UUID originalId) {
 		this.dismissals.lock(session, originalId);
 		List<Original> found = session.jdbc()
 			.query(FIND_ORIGINAL, new MapSqlParameterSource("id", originalId), Original::read);

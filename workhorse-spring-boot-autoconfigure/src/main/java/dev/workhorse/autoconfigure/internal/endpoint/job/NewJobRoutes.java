@@ -97,7 +97,7 @@ public final class NewJobRoutes {
 					null);
 		}
 		catch (InvalidPayloadException ex) {
-			throw refusal(ex, request.masker());
+			throw badRequest(ex, request.masker());
 		}
 		catch (StartRefusedException ex) {
 			throw refusal(Objects.toString(ex.getMessage()));
@@ -110,14 +110,14 @@ public final class NewJobRoutes {
 	 */
 	private JobStarts startsOf(String type) {
 		if (!this.types.names().contains(type)) {
-			throw refusal("Jobs of the type '%s' cannot be started here. To allow it, add the type to %s."
+			throw badRequest("Jobs of the type '%s' cannot be started here. To allow it, add the type to %s."
 				.formatted(type, StartableTypes.PROPERTY));
 		}
 		JobStarts starts = JobStarts.of(this.workhorse);
 		if (starts.payloads().hasHandler(type)) {
 			return starts;
 		}
-		throw refusal(this.jobs.workers()
+		throw badRequest(this.jobs.workers()
 			.stream()
 			.filter((node) -> node.alive() && node.types().contains(type))
 			.map(WorkerNode::name)
@@ -143,11 +143,11 @@ public final class NewJobRoutes {
 			.orElseThrow(() -> Refusal.of(COPY_OF.name(),
 					"must be the id of a stored job of the type '%s'".formatted(request.name())));
 		if (original.erasure() != null) {
-			throw refusal("The job cannot be copied, because its data was erased.");
+			throw badRequest("The job cannot be copied, because its data was erased.");
 		}
 		String payload = Objects.requireNonNullElse(original.payload(), "null");
 		if (!request.masker().isJsonUnmasked("payload", payload)) {
-			throw refusal("The job cannot be copied, because its payload is masked for you, in whole or in part. "
+			throw badRequest("The job cannot be copied, because its payload is masked for you, in whole or in part. "
 					+ "Start a new job instead, or see management.endpoint.workhorse.show-values.");
 		}
 		return payload;
@@ -155,15 +155,15 @@ public final class NewJobRoutes {
 
 	// Begin the error message with the path of the invalid payload field, if known, so
 	// that the form in the browser can show the message next to that field.
-	private static InvalidEndpointRequestException refusal(InvalidPayloadException ex, ValueMasker masker) {
+	private static InvalidEndpointRequestException badRequest(InvalidPayloadException ex, ValueMasker masker) {
 		String full = ex.applicationMessage();
 		String message = (full != null && masker.isUnmasked("error.message", full)) ? full
 				: Objects.toString(ex.getMessage());
 		int field = message.indexOf("'payload");
-		return refusal((field >= 0) ? message.substring(field) : "'payload' is not accepted: " + message);
+		return badRequest((field >= 0) ? message.substring(field) : "'payload' is not accepted: " + message);
 	}
 
-	private static InvalidEndpointRequestException refusal(String message) {
+	private static InvalidEndpointRequestException badRequest(String message) {
 		return new InvalidEndpointRequestException(PrintableText.of(message), PrintableText.of(message));
 	}
 
