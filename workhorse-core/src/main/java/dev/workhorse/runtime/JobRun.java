@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param jobId the job
  * @param error the error that the handler failed with, {@code null} if it returned or
- * waits in a durable step
+ * suspended its job to wait, for example for a signal or a time
  */
 public record JobRun(UUID jobId, @Nullable Throwable error) {
 

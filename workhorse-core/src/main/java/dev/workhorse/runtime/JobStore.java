@@ -22,6 +22,9 @@ public final class JobStore {
 
 	private final @Nullable String schema;
 
+	/**
+	 * Whether the store's schema also has the application's own tables.
+	 */
 	private final boolean sharesSchema;
 
 	private JobStore(String name, @Nullable DataSource dataSource, @Nullable String schema, boolean sharesSchema) {
@@ -100,6 +103,9 @@ public final class JobStore {
 		return this.schema;
 	}
 
+	/**
+	 * Whether the store's schema also has the application's own tables.
+	 */
 	boolean sharesSchema() {
 		return this.sharesSchema;
 	}

@@ -23,9 +23,10 @@ import org.jspecify.annotations.Nullable;
  * Each worker connection caches query plans for every store. If a database hangs while
  * its handlers occupy every thread of a queue, other stores wait about three seconds plus
  * one poll interval. To keep threads free, override each store's concurrency. The
- * overview of stores waits at most 900 ms for their figures, and shows the previous
- * figures of a slower store. Health and meters reuse the issues of an idle store for a
- * minute, and its counts for 15 minutes.
+ * operators' overview of all stores waits at most 900 ms for their statistics, and shows
+ * the previous statistics of a slower store. For an idle store, the health indicator and
+ * the metrics cache the detected problems for a minute, and the job counts for 15
+ * minutes.
  */
 public interface JobStores {
 

@@ -35,6 +35,9 @@ final class ServedStore {
 	 */
 	private static final Duration SLOW_START_THRESHOLD = Duration.ofMinutes(1);
 
+	/**
+	 * The name and location that the application has given for this job store.
+	 */
 	final JobStore declaration;
 
 	final StoreDatabase database;

@@ -51,9 +51,9 @@ final class StoreDeclarations {
 
 	/**
 	 * Compare the event subscriptions and failure handlers in the database with those
-	 * that this node's handlers declare. The node may write its own version back only if
-	 * its heartbeats have been reaching the database, because only then can it tell which
-	 * other nodes are dead.
+	 * that this node's handlers declare. If they differ, the node may overwrite the
+	 * stored ones only if its own heartbeats have been reaching the database, because
+	 * only then can it tell which other nodes are dead.
 	 * @param worker this node's worker, {@code null} if the store is not started
 	 */
 	void compareStoredWithDeclared(Collection<HandlerDefinition> handlers, @Nullable WorkerPool worker) {

@@ -41,12 +41,23 @@ final class StoreRegistry {
 
 	private final Set<CompletableFuture<Void>> pendingStops = ConcurrentHashMap.newKeySet();
 
+	/**
+	 * Keeps two job stores from using the same schema of the same database.
+	 */
 	private final StoreLocations locations;
 
+	/**
+	 * Numbers each reading of the application's list of job stores, so that a slow, older
+	 * reading cannot overwrite a newer one.
+	 */
 	private final AtomicLong lastListingNumber = new AtomicLong();
 
 	private Set<String> reportedConflicts = Set.of();
 
+	/**
+	 * The sequence number of the latest reading of the application's list of job stores
+	 * that has taken effect.
+	 */
 	private long lastAppliedListingNumber;
 
 	private @Nullable NodeWorker node;
@@ -77,6 +88,10 @@ final class StoreRegistry {
 		applyListing(listing, StoreListing.of(declaration.all(), this.settings));
 	}
 
+	/**
+	 * Open and close job stores to match the application's list, unless a newer reading
+	 * of that list has already been applied or the node is stopping.
+	 */
 	private synchronized void applyListing(long listing, StoreListing declared) {
 		if (listing < this.lastAppliedListingNumber || this.stopping) {
 			return;

@@ -18,6 +18,9 @@ interface Stores {
 	 */
 	<T> T routeToCurrentStore(Class<T> api, Function<StoreRuntime, T> part);
 
+	/**
+	 * Return the job store of the calling thread's tenant, or the only store.
+	 */
 	StoreRuntime current();
 
 	void prepareSchema();

@@ -51,10 +51,17 @@ public final class Workhorse {
 
 	private final Stores stores;
 
+	/**
+	 * Gives the Spring Boot starter the settings and configuration warnings that running
+	 * nodes have reported.
+	 */
 	private final NodeSetups nodeSetups;
 
 	private final Queue queue;
 
+	/**
+	 * The API that runs the last request for each key, and emits events.
+	 */
 	private final Conductor conductor;
 
 	private final Jobs jobs;
@@ -156,7 +163,8 @@ public final class Workhorse {
 	}
 
 	/**
-	 * Return the API that invokes tasks and emits events.
+	 * Return the API that enqueues jobs so that the last request for each key runs, and
+	 * that emits events.
 	 * @return the conductor
 	 */
 	public Conductor conductor() {
@@ -180,7 +188,8 @@ public final class Workhorse {
 	}
 
 	/**
-	 * Coordinates jobs with each other and with their callers.
+	 * Return the API that waits for a job's result, sends signals to jobs, enqueues
+	 * groups of jobs, and inspects the dependencies between jobs.
 	 * @return the workflows
 	 */
 	public Workflows workflows() {
@@ -188,9 +197,9 @@ public final class Workhorse {
 	}
 
 	/**
-	 * Declare subscriptions, start notifying other nodes, and start the worker if it is
-	 * enabled. Calls {@link #prepareSchema()} if the schema is absent. Does nothing if
-	 * already started.
+	 * Store the handlers' event subscriptions, start notifying other nodes, and start the
+	 * worker if it is enabled. Calls {@link #prepareSchema()} if the schema is absent.
+	 * Does nothing if already started.
 	 * @throws dev.workhorse.WorkhorseException if this node hashes keys with a different
 	 * secret from the other nodes
 	 * @throws IllegalStateException if two handlers have the same type

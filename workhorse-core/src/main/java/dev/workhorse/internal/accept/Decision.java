@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * or was refused.
  *
  * @param outcome the outcome as {@code Queue} reports it
- * @param jobId the new job, or the existing job that owns the key or the time slot
+ * @param jobId the new job, or the existing job that owns the request's key or its
+ * throttle or debounce interval
  * @param dueMillis the time until the new or replaced job is due; {@code null} if there
  * is no new work, if the job waits for another job, or if the job is already claimed
  * @param supersededId the older job that was ended because this request took over its

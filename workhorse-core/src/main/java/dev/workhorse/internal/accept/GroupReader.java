@@ -92,6 +92,10 @@ final class GroupReader {
 		}
 	}
 
+	/**
+	 * Validate and build the request for the job that runs after all members of the group
+	 * have ended. {@code members} is the hash of those members.
+	 */
 	private JobRequest readCallback(EnqueueRequest callback, String members) {
 		if (LinkedRequests.hasPrerequisites(callback.options())) {
 			throw new InvalidRequestException("callback.options",

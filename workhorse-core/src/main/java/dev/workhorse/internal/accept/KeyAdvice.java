@@ -73,6 +73,9 @@ final class KeyAdvice {
 		}
 	}
 
+	/**
+	 * A debounce key, and the job type of the latest request that used it.
+	 */
 	private record Debounced(KeyDigest key, String type) {
 
 	}

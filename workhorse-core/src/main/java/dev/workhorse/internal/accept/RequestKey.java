@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param digest the hash that is stored
  * @param mode the key's mode, as listeners and metrics report it
- * @param key the raw key, which is never stored; {@code null} for a time slot without a
- * key
+ * @param key the raw key, which is never stored; {@code null} if the request names no key
+ * and is only throttled or debounced per fixed clock interval
  * @param timing how long the key stays reserved, and when a debounced job runs
  * @param followUp whether to queue a new job behind a job of the same key that has
  * already started
@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, Timing timing, boolean followUp) {
 
 	/**
-	 * Whether this is an idempotency key without a ttl, which is held as long as its job
-	 * is live.
+	 * Whether this is an idempotency key without a ttl, which stays reserved until its
+	 * job ends.
 	 */
 	boolean isWhileUnfinished() {
 		return this.mode == RequestMode.IDEMPOTENCY && this.timing.windowMillis() == null;
@@ -39,8 +39,8 @@ record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, 
 	}
 
 	/**
-	 * Whether the job must wait for any handler of an earlier job with this key that has
-	 * not returned.
+	 * Whether the job must not start while the handler of an earlier job with the same
+	 * key is still running.
 	 */
 	boolean isExclusive() {
 		return this.followUp || isWhileUnfinished();
@@ -61,14 +61,18 @@ record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, 
 		return !rejectsDifferingRequests() && this.mode != RequestMode.THROTTLE_SLOT;
 	}
 
+	/**
+	 * Whether requests are throttled or debounced within fixed clock intervals, such as
+	 * each full minute.
+	 */
 	boolean usesTimeSlot() {
 		return this.mode == RequestMode.THROTTLE_SLOT || this.mode == RequestMode.DEBOUNCE_SLOT;
 	}
 
 	/**
 	 * Return the scope (namespace) of an idempotency, throttle or debounce key from the
-	 * {@code Queue} API. Returns {@code null} for the keys of the {@code Conductor} API,
-	 * whose namespace is their job type and queue.
+	 * {@code Queue} API. Returns {@code null} for the keys of {@code Conductor.invoke}
+	 * (the other API that creates jobs), whose namespace is their job type and queue.
 	 */
 	@Nullable String scope() {
 		boolean scoped = rejectsDifferingRequests() || this.mode == RequestMode.DEBOUNCE;
@@ -109,9 +113,9 @@ record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, 
 	/**
 	 * The durations that apply to a key.
 	 *
-	 * @param windowMillis the ttl, the window or the length of a time slot; {@code null}
-	 * if the key stays reserved as long as its job is stored or, for an idempotency key,
-	 * live
+	 * @param windowMillis the key's time to live, or the length of its throttle or
+	 * debounce interval; {@code null} if the key stays reserved until its job is deleted
+	 * or, for an idempotency key, until its job ends
 	 * @param maxDelayMillis how long later requests may delay the job, {@code null} for
 	 * no bound
 	 * @param preserve whether later requests leave the job's due time unchanged

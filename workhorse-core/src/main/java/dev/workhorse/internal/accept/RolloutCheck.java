@@ -9,8 +9,9 @@ import dev.workhorse.internal.transaction.Session;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Refuses keys that are held while their job is unfinished, as long as a node that does
- * not know such keys is live. Runs no SQL for requests with other keys.
+ * During a rolling upgrade, refuses idempotency keys that stay reserved until their job
+ * ends (instead of for a fixed time), as long as a node of an older release is running.
+ * That node would treat such a key as free. Runs no SQL for requests with other keys.
  */
 final class RolloutCheck {
 
@@ -19,6 +20,10 @@ final class RolloutCheck {
 	private RolloutCheck() {
 	}
 
+	/**
+	 * Throw if a request has a key that stays reserved until its job ends, and a running
+	 * node is too old to support such keys.
+	 */
 	static void verify(Session session, List<JobRequest> requests) {
 		for (JobRequest request : requests) {
 			if (request.hasKeyWhileUnfinished()) {

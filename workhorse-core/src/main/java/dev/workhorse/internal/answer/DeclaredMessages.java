@@ -35,6 +35,10 @@ final class DeclaredMessages {
 	private DeclaredMessages() {
 	}
 
+	/**
+	 * Whether every word of a validation message appears in the constraint's declaration,
+	 * so that the message cannot reveal the validated value.
+	 */
 	static boolean isDeclared(ObjectError error, String message) {
 		try {
 			Object constraint = invokeGetter(error.unwrap(Object.class), "jakarta.validation.ConstraintViolation",

@@ -45,7 +45,8 @@ interface HashScheme {
 
 	/**
 	 * Return the scheme for a schema that was created as version 1 or later. It uses the
-	 * application's pepper if there is one, and otherwise the generated secret.
+	 * secret that the application configures (the pepper) if there is one, and otherwise
+	 * the secret that the schema generated.
 	 */
 	static HashScheme singleHash(byte[] generated, byte @Nullable [] pepper) {
 		return hmac((pepper != null) ? pepper : generated);

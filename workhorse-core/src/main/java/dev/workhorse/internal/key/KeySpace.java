@@ -16,13 +16,15 @@ public enum KeySpace implements Labeled {
 	EVENT,
 
 	/**
-	 * The dedupe keys of {@code Conductor}, each of which belongs to a task and a queue.
+	 * The keys by which {@code Conductor.invoke} deduplicates the jobs that it enqueues.
+	 * Each belongs to a job type and a queue.
 	 */
 	DEDUPE,
 
 	/**
-	 * The fixed time windows (slots) by which {@code Conductor} throttles or debounces
-	 * requests. Each belongs to a job type, a queue and optionally a dedupe key.
+	 * The keys by which {@code Conductor.invoke} throttles or debounces requests within
+	 * fixed clock intervals, such as each full minute. Each belongs to a job type, a
+	 * queue and optionally a dedupe key.
 	 */
 	SLOT,
 
@@ -33,7 +35,8 @@ public enum KeySpace implements Labeled {
 	RESOURCE,
 
 	/**
-	 * The request ids of retries and redrives of dead letters.
+	 * The ids that deduplicate an operator's requests to run dead letters again (retries
+	 * and redrives).
 	 */
 	REDRIVE,
 

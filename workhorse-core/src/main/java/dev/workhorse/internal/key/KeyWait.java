@@ -25,8 +25,9 @@ public final class KeyWait {
 	private static final Duration DEFAULT_LIMIT = Duration.ofSeconds(30);
 
 	/**
-	 * The limit if a suspended transaction of this thread has probably locked the key. It
-	 * is just long enough to take a lock that turns out to be free.
+	 * How long to wait for a key that was probably locked by a transaction that this same
+	 * thread has suspended, and so cannot be released. The time is just long enough to
+	 * take a lock that turns out to be free.
 	 */
 	private static final Duration SELF_DEADLOCK_WAIT = Duration.ofMillis(100);
 

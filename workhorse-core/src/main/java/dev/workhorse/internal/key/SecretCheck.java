@@ -38,6 +38,10 @@ public final class SecretCheck {
 		this.verification = verification;
 	}
 
+	/**
+	 * Add the SQL parameter by which a statement checks that the secret for hashing keys
+	 * is unchanged.
+	 */
 	public MapSqlParameterSource addTo(MapSqlParameterSource values) {
 		return values.addValue("secret_check", this.value, Types.BINARY);
 	}

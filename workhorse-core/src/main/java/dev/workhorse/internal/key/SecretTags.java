@@ -21,6 +21,9 @@ final class SecretTags {
 	private SecretTags() {
 	}
 
+	/**
+	 * Return the tag that identifies a secret: the first bytes of a hash derived from it.
+	 */
 	static byte[] of(byte[] checkValue) {
 		return Arrays.copyOf(checkValue, TAG_BYTES);
 	}

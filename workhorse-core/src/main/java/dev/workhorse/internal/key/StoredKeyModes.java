@@ -6,7 +6,7 @@ package dev.workhorse.internal.key;
 public final class StoredKeyModes {
 
 	/**
-	 * An idempotency key that has no ttl, and is held as long as its job is live.
+	 * An idempotency key that has no ttl, and stays reserved until its job ends.
 	 */
 	public static final String WHILE_UNFINISHED = "while-unfinished";
 

@@ -13,10 +13,10 @@ import dev.workhorse.internal.transaction.Session;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Locks unfinished jobs for an operator's action. If a job waits for an earlier, started
- * job of its key to end, that job is locked too. It waits for a locked job only after
- * releasing the others, so it cannot deadlock with a caller that locks them in another
- * order.
+ * Locks unfinished jobs for an operator's action. If a job is queued behind a started job
+ * with the same deduplication key, that job is locked too. This class waits for a locked
+ * job only after releasing the others, so it cannot deadlock with a caller that locks
+ * them in another order.
  */
 public final class JobLocks {
 
@@ -24,6 +24,9 @@ public final class JobLocks {
 
 	private static final SqlStatement LOCK_JOB = SqlStatement.load(JobLocks.class, "lock-job.sql");
 
+	/**
+	 * Locks one job, unless it is waiting for an earlier job with the same key to end.
+	 */
 	private static final SqlStatement LOCK_UNLESS_BEHIND = SqlStatement.load(JobLocks.class, "lock-unless-behind.sql");
 
 	private final Session session;
@@ -68,7 +71,8 @@ public final class JobLocks {
 	/**
 	 * Try once to lock all jobs, within the caller's savepoint. If another transaction
 	 * has locked one, roll back to the savepoint and wait for that job.
-	 * @return whether all jobs are locked; otherwise only the awaited job is
+	 * @return whether all jobs are locked; if not, this transaction has locked only the
+	 * job that it waited for
 	 */
 	boolean lockAllOrAwaitHolder(List<UUID> jobIds) {
 		Optional<JobLockedElsewhere> busy = tryLock(jobIds);
@@ -103,6 +107,11 @@ public final class JobLocks {
 					(row, index) -> true);
 	}
 
+	/**
+	 * A job that another transaction has locked. {@code deletes} says whether it needs
+	 * the stronger lock for a deletion, and {@code lockedBefore} how many of the given
+	 * jobs were locked before reaching it.
+	 */
 	private record JobLockedElsewhere(UUID id, boolean deletes, int lockedBefore) {
 
 		static JobLockedElsewhere read(ResultSet row, int index) throws SQLException {

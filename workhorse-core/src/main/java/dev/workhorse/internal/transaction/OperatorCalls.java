@@ -34,6 +34,10 @@ public final class OperatorCalls {
 		}
 	}
 
+	/**
+	 * Whether this thread is running work for an operator, such as an Actuator request,
+	 * and so may use spare connections.
+	 */
 	static boolean isActive() {
 		return active.get() != null;
 	}

@@ -2,11 +2,12 @@
 -- the key's mode, a request is dropped as a duplicate, replaces the owner's content, or gets a new job that takes the
 -- key over. No two requests may have the same key. The parts in decide-held/ form one statement, so no lock is held
 -- across a round trip.
--- Returns one row per request, in their order, with its outcome. The outcome 'held' means that the caller must compare
--- the request with the owner's. The outcome is null if the key is free after all, or if the owner is locked or has just
--- changed. All jobs of a batch join their queues with the same timestamp.
+-- Returns one row per request, in their order, with its outcome. The outcome 'held' means that the Java code must
+-- compare the request with the one that created the owner, to tell a duplicate from a conflict. The outcome is null if
+-- the key is free after all, or if the owner is locked or has just changed. All jobs of a batch join their queues with
+-- the same timestamp.
 -- Locks: the owners' job rows, then their job_run rows. Skips locked ones; lock-and-decide-held.sql waits for them
 -- instead. Ending a running job in favour of a newer request (superseding it) waits up to :max_wait while that job
--- stores a step. A request that is only a duplicate locks and writes nothing.
+-- stores a checkpoint. A request that is only a duplicate locks and writes nothing.
 -- Indexes: job_key_hash_uq, job_pk, job_run_pk, job_outcome_pk.
 \ir decide-held/decide.part.sql

@@ -1,5 +1,6 @@
--- Finds the live job that owns a key of the mode while-unfinished. This is not a condition of find-holder.sql, so that
--- requests with other keys never open job_run.
+-- Finds the unfinished job that owns a key, for idempotency keys that stay reserved until their job ends (mode
+-- while-unfinished). This lookup is separate from find-holder.sql, so that requests with other keys never read the
+-- table job_run.
 -- Locks: none.
 -- Indexes: job_key_hash_uq, job_run_pk.
 select id as job_id, key_fingerprint

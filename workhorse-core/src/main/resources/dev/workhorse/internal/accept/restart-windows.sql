@@ -1,6 +1,6 @@
--- Restarts the expiry of the keys of newly inserted jobs: their time to live, window or time slot now counts from the
--- current time. This is needed when the insert had to wait for another transaction with the same key, which then rolled
--- back. A debounced job that was never claimed becomes due when its new window ends.
+-- Restarts the expiry of the keys of newly inserted jobs: their time to live, or their throttle or debounce interval,
+-- now counts from the current time. This is needed when the insert had to wait for another transaction with the same
+-- key, which then rolled back. A debounced job that was never claimed becomes due when its new window ends.
 -- Locks: the jobs, which the caller has just inserted, then the job_run rows of the debounced ones.
 -- Indexes: job_pk, job_run_pk.
 with moment as materialized (

@@ -1,7 +1,7 @@
 -- Part of erasing the personal data of jobs: removes the message and the stack trace from those errors of the parent
--- job :id that were caused by one of its erased children, :child_names, since they may quote the child's data. The JSON
--- member fatalChildren, which names the children that caused the error, is stored explicitly, because errors of schema
--- version 1 name the child only in the message that is removed.
+-- job :id that were caused by one of its erased children, :child_names, since they may quote the child's data. The
+-- statement also writes the names of the children that caused each error to its JSON member fatalChildren. Errors
+-- stored under schema version 1 have those names only in the message, so they would be lost.
 -- Locks: the caller has locked the job.
 -- Indexes: job_event_pk, job_outcome_pk.
 with replacement as (

@@ -2,7 +2,8 @@
 -- nothing and returns behind = true, because the two jobs must be locked together. The check needs no lock, since a job
 -- is put behind another only when it is accepted.
 -- Locks: the job, then its job_run row.
--- Indexes: job_pk, job_run_pk. With "<>" instead of nullif, the planner could read all of job_run_after_uq.
+-- Indexes: job_pk, job_run_pk. The query compares after_id with nullif, because with "<>" the planner could scan the
+-- whole index job_run_after_uq.
 select seen.behind, case
   when seen.behind then false
   when (select true from workhorse.job where id = :id for no key update)

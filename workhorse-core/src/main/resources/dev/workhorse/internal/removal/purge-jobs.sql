@@ -1,6 +1,7 @@
--- Purges those of the given jobs that are not running: deletes them with their keys, steps and history, and leaves one
--- history entry that says who purged each job and why. Returns how many jobs were deleted.
--- Inserts follow_up rows to wake their parents and the jobs that waited for them to end, and to cancel their children.
+-- Purges those of the given jobs that are not running: deletes them with their keys, checkpoints and history, and
+-- leaves one history entry that says who purged each job and why. Returns how many jobs were deleted.
+-- Queues background work, in the table follow_up, that wakes their parents and the jobs that waited for them to end,
+-- and cancels their children.
 -- If a purged job was waiting for an earlier job of its key, the key goes back to that earlier job.
 -- Locks: the jobs, skipping locked ones; then their job_run rows. The caller has locked those earlier jobs.
 -- Indexes: job_pk, job_run_pk, job_origin_heir_idx.

@@ -1,8 +1,8 @@
 -- Tries to lock the rows in other tables that must be changed to erase the personal data of the given jobs. Returns the
--- first row that another transaction has locked, or no row if all are locked now. event_id names a locked event, and
--- wait_name a locked wait.
+-- first row that another transaction has locked, or no row if all are locked now. event_id is set if that row is an
+-- event or a signal, and wait_name if it is a row of job_wait, which records what a job waits for.
 -- If both are null, the job_run row is locked. That can happen although the caller has locked the job, because only
--- "for update" conflicts with the key share lock of a handler that is storing a step.
+-- "for update" conflicts with the key share lock of a handler that is storing a checkpoint.
 -- Locks: each job's job_run row for update, its waits and its signals, and the given events. Never waits.
 -- Indexes: job_pk, job_run_pk, job_wait_pk, event_pk, event_job_idx.
 select given.id as job_id, busy.event_id, busy.wait_name

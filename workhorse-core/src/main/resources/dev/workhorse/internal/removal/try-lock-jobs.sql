@@ -2,7 +2,8 @@
 -- its key, that earlier job is locked too. Stops at the first job that another transaction has locked, and returns it,
 -- with the number of given jobs locked so far. Returns no row if all are locked.
 -- Locks: each job, then its job_run row. Never waits.
--- Indexes: job_pk, job_run_pk. With "<>" instead of nullif, the planner could read all of job_run_after_uq.
+-- Indexes: job_pk, job_run_pk. The query compares after_id with nullif, because with "<>" the planner could scan the
+-- whole index job_run_after_uq.
 select needed.id, needed.deletes, needed.ord - 1 as locked
 from (
   select pair.id, pair.deletes, given.ord
