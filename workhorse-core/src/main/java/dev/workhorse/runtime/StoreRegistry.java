@@ -60,7 +60,7 @@ final class StoreRegistry {
 	 */
 	private long lastAppliedListingNumber;
 
-	private @Nullable NodeWorker node;
+	private @Nullable NodeWorker nodeWorker;
 
 	private boolean stopping;
 
@@ -132,8 +132,8 @@ final class StoreRegistry {
 						: StoreDatabase.ofDeclaredStores(this.settings, source));
 		ServedStore store = new ServedStore(declared, database, this.settings, conflict, this.locations::reserveSchema);
 		this.storesByName.put(store.name(), store);
-		if (this.node != null) {
-			start(store, this.node);
+		if (this.nodeWorker != null) {
+			start(store, this.nodeWorker);
 		}
 	}
 
@@ -151,7 +151,7 @@ final class StoreRegistry {
 			this.databases.clear();
 			this.stopped = false;
 		}
-		this.node = node;
+		this.nodeWorker = node;
 		all().forEach((store) -> start(store, node));
 	}
 
@@ -161,7 +161,7 @@ final class StoreRegistry {
 	 */
 	void stopWorkers(Duration grace) {
 		synchronized (this) {
-			this.node = null;
+			this.nodeWorker = null;
 			all().forEach((store) -> stopInBackground(() -> store.stopWorker(grace)));
 		}
 		awaitClosed();
@@ -169,7 +169,7 @@ final class StoreRegistry {
 
 	void stop(Duration grace) {
 		synchronized (this) {
-			this.node = null;
+			this.nodeWorker = null;
 			this.stopping = true;
 			all().forEach((store) -> close(store, grace));
 		}

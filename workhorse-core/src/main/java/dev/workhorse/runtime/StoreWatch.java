@@ -18,20 +18,20 @@ final class StoreWatch extends Loop {
 
 	private final StoreRegistry registry;
 
-	private final NodeWorker node;
+	private final NodeWorker nodeWorker;
 
 	private final boolean workerEnabled;
 
 	StoreWatch(StoreRegistry registry, NodeWorker node, boolean workerEnabled) {
 		super("store-watch");
 		this.registry = registry;
-		this.node = node;
+		this.nodeWorker = node;
 		this.workerEnabled = workerEnabled;
 	}
 
 	@Override
 	protected boolean isDaemon() {
-		return !this.workerEnabled || this.node.handlers().isEmpty();
+		return !this.workerEnabled || this.nodeWorker.handlers().isEmpty();
 	}
 
 	@Override
@@ -42,7 +42,7 @@ final class StoreWatch extends Loop {
 			store.runtime.stuckHandlersByQueue()
 				.forEach((queue, handlers) -> stuck.merge(queue, handlers, Integer::sum));
 		}
-		this.node.setExtraSlotsByQueue(stuck);
+		this.nodeWorker.setExtraSlotsByQueue(stuck);
 		return INTERVAL;
 	}
 

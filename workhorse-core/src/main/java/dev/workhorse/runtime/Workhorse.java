@@ -81,7 +81,7 @@ public final class Workhorse {
 
 	private volatile Map<String, HandlerDefinition> handlers;
 
-	private volatile @Nullable NodeWorker node;
+	private volatile @Nullable NodeWorker startedWorker;
 
 	private volatile boolean workerStopped;
 
@@ -213,13 +213,13 @@ public final class Workhorse {
 			if (this.workerStopped) {
 				stop(Duration.ZERO);
 			}
-			if (this.node == null) {
+			if (this.startedWorker == null) {
 				logger.info("Starting Workhorse {} with schema version {}", Release.VERSION, JobSchema.VERSION);
 				this.handlers = this.allHandlers.get();
 				NodeWorker started = new NodeWorker(this.workerSettingsForHandlers.apply(this.handlers.values()),
 						this.handlers, timer.get());
 				this.stores.start(started);
-				this.node = started;
+				this.startedWorker = started;
 			}
 		}
 	}
@@ -265,11 +265,11 @@ public final class Workhorse {
 	 */
 	public void stop(Duration grace) {
 		synchronized (this.lifecycleLock) {
-			NodeWorker stopping = this.node;
+			NodeWorker stopping = this.startedWorker;
 			if (stopping != null) {
 				this.stores.stop(grace);
 				stopping.close();
-				this.node = null;
+				this.startedWorker = null;
 				this.workerStopped = false;
 			}
 		}
@@ -281,7 +281,7 @@ public final class Workhorse {
 	 * @return whether it runs
 	 */
 	public boolean isRunning() {
-		return this.node != null && !this.workerStopped;
+		return this.startedWorker != null && !this.workerStopped;
 	}
 
 	/**

@@ -27,17 +27,17 @@ public final class Children {
 
 	private final CallerTransaction transaction;
 
-	private final RequestReader reader;
+	private final RequestReader requestReader;
 
-	private final Acceptance acceptance;
+	private final Acceptance jobEnqueuer;
 
-	private final EntryPoint entryPoint;
+	private final EntryPoint outcomeReporting;
 
 	public Children(CallerTransaction transaction, RequestReader reader, Acceptance acceptance, Listeners listeners) {
 		this.transaction = transaction;
-		this.reader = reader;
-		this.acceptance = acceptance;
-		this.entryPoint = new EntryPoint(Decision::outcome, (decided) -> {
+		this.requestReader = reader;
+		this.jobEnqueuer = acceptance;
+		this.outcomeReporting = new EntryPoint(Decision::outcome, (decided) -> {
 			// A handler that runs again requests the same children again, so report only
 			// the new children.
 			if (decided.outcome() == RequestOutcome.ACCEPTED) {
@@ -57,8 +57,8 @@ public final class Children {
 	}
 
 	private List<Decision> acceptChild(Child child) {
-		JobRequest request = this.reader.read(child.type(), child.payload(), child.options().given());
-		return this.acceptance.accept(List.of(request), this.entryPoint, (requests) -> {
+		JobRequest request = this.requestReader.read(child.type(), child.payload(), child.options().given());
+		return this.jobEnqueuer.accept(List.of(request), this.outcomeReporting, (requests) -> {
 			MapSqlParameterSource values = RequestColumn.parameters(requests.get(0))
 				.addValue("parent_id", child.parentId())
 				.addValue("fence", child.fence())

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupReader {
 
-	private final RequestReader reader;
+	private final RequestReader requestReader;
 
 	/**
 	 * One shared instance for each distinct set of options, by its JSON. This saves
@@ -41,7 +41,7 @@ final class GroupReader {
 	private final GroupSize size = new GroupSize();
 
 	GroupReader(RequestReader reader) {
-		this.reader = reader;
+		this.requestReader = reader;
 	}
 
 	/**
@@ -82,7 +82,7 @@ final class GroupReader {
 			throw new InvalidRequestException(name + ".options", "without a key, idempotent or throttled", "debounced");
 		}
 		try {
-			return this.reader.read(request.type(), request.payload(), request.options(), options);
+			return this.requestReader.read(request.type(), request.payload(), request.options(), options);
 		}
 		catch (InvalidRequestException ex) {
 			throw new InvalidRequestException(name + "." + ex.field(), ex.bound(), ex.found());
@@ -139,7 +139,7 @@ final class GroupReader {
 	}
 
 	private String digestInputOf(EnqueueRequest member, JobRequest request) {
-		String content = member.type() + '\0' + this.reader.normalizedPayload(member.payload(), request);
+		String content = member.type() + '\0' + this.requestReader.normalizedPayload(member.payload(), request);
 		return (request.key() != null) ? content + '\0' + HexFormat.of().formatHex(request.key().digest().bytes())
 				: content;
 	}

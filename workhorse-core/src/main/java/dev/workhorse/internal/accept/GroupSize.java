@@ -15,7 +15,7 @@ final class GroupSize {
 
 	private int memberCount;
 
-	private long bytes;
+	private long payloadUtf8Bytes;
 
 	private long heapBytes;
 
@@ -23,10 +23,10 @@ final class GroupSize {
 
 	void add(String payload) {
 		this.memberCount++;
-		this.bytes += BoundedJson.utf8Length(payload);
+		this.payloadUtf8Bytes += BoundedJson.utf8Length(payload);
 		this.heapBytes += (long) payload.length() * ((isLatin1(payload)) ? 1 : 2);
-		if (this.bytes > HeapShare.MAX_GROUP_PAYLOAD_BYTES) {
-			throw tooLarge("%,d bytes of payloads".formatted(HeapShare.MAX_GROUP_PAYLOAD_BYTES), this.bytes);
+		if (this.payloadUtf8Bytes > HeapShare.MAX_GROUP_PAYLOAD_BYTES) {
+			throw tooLarge("%,d bytes of payloads".formatted(HeapShare.MAX_GROUP_PAYLOAD_BYTES), this.payloadUtf8Bytes);
 		}
 		if (this.heapBytes > HeapShare.MAX_GROUP_HEAP_BYTES) {
 			throw tooLarge(
@@ -43,7 +43,7 @@ final class GroupSize {
 	 * before the size limit is reached.
 	 */
 	boolean shouldCheckRemainingPayloads() {
-		return !this.remainingPayloadsChecked && this.heapBytes - this.bytes > HeapShare.MAX_GROUP_HEAP_BYTES / 8;
+		return !this.remainingPayloadsChecked && this.heapBytes - this.payloadUtf8Bytes > HeapShare.MAX_GROUP_HEAP_BYTES / 8;
 	}
 
 	/**
@@ -53,7 +53,7 @@ final class GroupSize {
 	void checkRemainingPayloads(Stream<String> payloads) {
 		GroupSize whole = new GroupSize();
 		whole.memberCount = this.memberCount;
-		whole.bytes = this.bytes;
+		whole.payloadUtf8Bytes = this.payloadUtf8Bytes;
 		whole.heapBytes = this.heapBytes;
 		payloads.forEach(whole::add);
 		this.remainingPayloadsChecked = true;

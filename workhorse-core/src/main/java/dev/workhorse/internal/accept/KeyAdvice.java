@@ -26,7 +26,7 @@ final class KeyAdvice {
 
 	private static final int REMEMBERED_KEYS = 1_024;
 
-	private final Once typesAdvisedToFollowUp = new Once();
+	private final Once jobTypesAlreadyLogged = new Once();
 
 	private final SetupWarnings warnings = SetupWarnings.shared();
 
@@ -42,7 +42,7 @@ final class KeyAdvice {
 	 */
 	void logIfDebouncedWithoutFollowUp(String type, EnqueueOptions options) {
 		if (options.key(type, null) instanceof Debounce debounce && !debounce.isFollowUp()
-				&& this.typesAdvisedToFollowUp.isFirst(type)) {
+				&& this.jobTypesAlreadyLogged.isFirst(type)) {
 			logger.info(
 					"Job type '{}' is debounced without followUp(), so a request that finds its job due or started "
 							+ "can be dropped. Add Debounce.followUp(), or check the outcome of enqueueWithResult",

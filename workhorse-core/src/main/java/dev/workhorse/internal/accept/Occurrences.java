@@ -14,16 +14,16 @@ import dev.workhorse.internal.observation.Listeners;
  */
 public final class Occurrences {
 
-	private final RequestReader reader;
+	private final RequestReader requestReader;
 
-	private final Acceptance acceptance;
+	private final Acceptance jobEnqueuer;
 
-	private final EntryPoint entryPoint;
+	private final EntryPoint outcomeReporting;
 
 	public Occurrences(RequestReader reader, Acceptance acceptance, Listeners listeners) {
-		this.reader = reader;
-		this.acceptance = acceptance;
-		this.entryPoint = new EntryPoint(Decision::outcome,
+		this.requestReader = reader;
+		this.jobEnqueuer = acceptance;
+		this.outcomeReporting = new EntryPoint(Decision::outcome,
 				(decided) -> listeners.tell((listener) -> listener.onEnqueue(decided)));
 	}
 
@@ -33,9 +33,9 @@ public final class Occurrences {
 	 */
 	public List<UUID> accept(List<OccurrenceRequest> occurrences) {
 		List<JobRequest> requests = occurrences.stream()
-			.map((occurrence) -> this.reader.read(occurrence.job(), occurrence.text()))
+			.map((occurrence) -> this.requestReader.read(occurrence.job(), occurrence.text()))
 			.toList();
-		return this.acceptance.acceptAll(requests, this.entryPoint).stream().map(Decision::jobId).toList();
+		return this.jobEnqueuer.acceptAll(requests, this.outcomeReporting).stream().map(Decision::jobId).toList();
 	}
 
 	/**

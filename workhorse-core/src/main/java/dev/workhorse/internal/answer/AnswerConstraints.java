@@ -25,11 +25,11 @@ final class AnswerConstraints {
 
 	private final Validator validator;
 
-	private final FieldPaths paths;
+	private final FieldPaths fieldPathConverter;
 
 	AnswerConstraints(Validator validator, FieldPaths paths) {
 		this.validator = validator;
-		this.paths = paths;
+		this.fieldPathConverter = paths;
 	}
 
 	@Nullable DiscardReason findProblem(Object answer, Type type) {
@@ -41,7 +41,7 @@ final class AnswerConstraints {
 			.stream()
 			.sorted(Comparator.comparing(Violation::path).thenComparing((each) -> message(each.error())))
 			.limit(MAX_LISTED_VIOLATIONS)
-			.map((each) -> new Problem(this.paths.fromPropertyPath(type, each.path()), each.error()))
+			.map((each) -> new Problem(this.fieldPathConverter.fromPropertyPath(type, each.path()), each.error()))
 			.toList();
 		String text = joinViolations(first, Problem::withoutAnswerData, violations.count());
 		String full = joinViolations(first, Problem::full, violations.count());

@@ -25,7 +25,7 @@ import org.springframework.validation.ObjectError;
  */
 final class DeclaredMessages {
 
-	private static final List<String> BUNDLES = List.of("ValidationMessages",
+	private static final List<String> MESSAGE_BUNDLE_NAMES = List.of("ValidationMessages",
 			"org.hibernate.validator.ValidationMessages");
 
 	private static final Pattern MESSAGE_KEY = Pattern.compile("\\{([^{}]+)}");
@@ -46,7 +46,7 @@ final class DeclaredMessages {
 			Map<?, ?> attributes = (Map<?, ?>) invokeGetter(constraint,
 					"jakarta.validation.metadata.ConstraintDescriptor", "getAttributes");
 			// Resolve twice, because a message in a bundle may refer to another message.
-			String template = resolve(resolve(String.valueOf(attributes.get("message"))));
+			String template = expandMessageKeys(expandMessageKeys(String.valueOf(attributes.get("message"))));
 			Set<String> declared = Stream
 				.concat(Stream.of(template), attributes.values().stream().map(ObjectUtils::nullSafeToString))
 				.flatMap(DeclaredMessages::words)
@@ -65,15 +65,15 @@ final class DeclaredMessages {
 		return Objects.requireNonNull(method.invoke(target));
 	}
 
-	private static String resolve(String template) {
+	private static String expandMessageKeys(String template) {
 		return MESSAGE_KEY.matcher(template)
-			.replaceAll((key) -> Matcher.quoteReplacement(BUNDLES.stream()
-				.flatMap((bundle) -> lookUp(bundle, key.group(1)))
+			.replaceAll((key) -> Matcher.quoteReplacement(MESSAGE_BUNDLE_NAMES.stream()
+				.flatMap((bundle) -> findBundleMessage(bundle, key.group(1)))
 				.findFirst()
 				.orElse(key.group())));
 	}
 
-	private static Stream<String> lookUp(String bundle, String key) {
+	private static Stream<String> findBundleMessage(String bundle, String key) {
 		try {
 			return Stream.of(
 					ResourceBundle

@@ -23,7 +23,7 @@ final class FieldPaths {
 
 	private static final Pattern SEGMENT = Pattern.compile("\\[([^\\]]*)]|[^.\\[]+");
 
-	private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
+	private static final Pattern ARRAY_INDEX = Pattern.compile("\\[\\d+]");
 
 	private final PayloadCodec codec;
 
@@ -63,7 +63,7 @@ final class FieldPaths {
 			}
 			if (segments.group(1) != null) {
 				type = (type.isArray()) ? type.getComponentType() : type.as(Iterable.class).getGeneric(0);
-				if (type.equals(ResolvableType.NONE) || !INDEX.matcher(segment).matches()) {
+				if (type.equals(ResolvableType.NONE) || !ARRAY_INDEX.matcher(segment).matches()) {
 					break;
 				}
 				field.append(segment);

@@ -31,11 +31,11 @@ public final class SecretCheck {
 
 	private final byte @Nullable [] value;
 
-	private final Consumer<SchemaJdbc> verification;
+	private final Consumer<SchemaJdbc> secretUnchangedCheck;
 
 	SecretCheck(byte @Nullable [] value, Consumer<SchemaJdbc> verification) {
 		this.value = value;
-		this.verification = verification;
+		this.secretUnchangedCheck = verification;
 	}
 
 	/**
@@ -54,7 +54,7 @@ public final class SecretCheck {
 	 */
 	public void verify(SchemaJdbc jdbc, int round) {
 		if (round >= FIRST_ITERATION_TO_VERIFY) {
-			this.verification.accept(jdbc);
+			this.secretUnchangedCheck.accept(jdbc);
 		}
 	}
 

@@ -76,7 +76,7 @@ final class FamilyLocks {
 
 	private boolean lockDataRowsOrAwaitHolder(List<UUID> family) {
 		List<MapSqlParameterSource> busy = this.session.jdbc()
-			.query(TRY_LOCK_JOB_DATA, values(family), FamilyLocks::lockedRowParameters);
+			.query(TRY_LOCK_JOB_DATA, idsParameter(family), FamilyLocks::lockedRowParameters);
 		if (busy.isEmpty()) {
 			return true;
 		}
@@ -103,13 +103,13 @@ final class FamilyLocks {
 
 	private Family findFamily(List<UUID> jobIds) {
 		List<UUID> ids = this.session.jdbc()
-			.query(FIND_FAMILY, values(jobIds), (row, index) -> row.getObject("id", UUID.class));
+			.query(FIND_FAMILY, idsParameter(jobIds), (row, index) -> row.getObject("id", UUID.class));
 		return new Family(ids, this.session.jdbc()
-			.query(FIND_QUOTING_ANCESTORS, values(ids), (row, index) -> new Ancestor(row.getObject("id", UUID.class),
+			.query(FIND_QUOTING_ANCESTORS, idsParameter(ids), (row, index) -> new Ancestor(row.getObject("id", UUID.class),
 					Set.copyOf(SqlValues.texts(row, "child_names")))));
 	}
 
-	private static MapSqlParameterSource values(List<UUID> jobIds) {
+	private static MapSqlParameterSource idsParameter(List<UUID> jobIds) {
 		return new MapSqlParameterSource("ids", SqlArrays.uuid(jobIds));
 	}
 

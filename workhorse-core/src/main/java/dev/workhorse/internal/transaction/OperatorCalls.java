@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OperatorCalls {
 
-	private static final ThreadLocal<Boolean> active = new ThreadLocal<>();
+	private static final ThreadLocal<Boolean> insideOperatorCall = new ThreadLocal<>();
 
 	private OperatorCalls() {
 	}
@@ -25,12 +25,12 @@ public final class OperatorCalls {
 		if (isActive()) {
 			return work.get();
 		}
-		active.set(true);
+		insideOperatorCall.set(true);
 		try {
 			return work.get();
 		}
 		finally {
-			active.remove();
+			insideOperatorCall.remove();
 		}
 	}
 
@@ -39,7 +39,7 @@ public final class OperatorCalls {
 	 * and so may use spare connections.
 	 */
 	static boolean isActive() {
-		return active.get() != null;
+		return insideOperatorCall.get() != null;
 	}
 
 }
