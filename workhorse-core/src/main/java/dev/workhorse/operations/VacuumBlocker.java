@@ -26,8 +26,8 @@ import java.time.Instant;
  * <li>polls, for one lease duration after a node has died
  * </ul>
  * <p>
- * Replacing a job, cancelling it and {@code runNow} also read the dead rows if the
- * tables were nearly empty when they were last analyzed.
+ * Replacing a job, cancelling it and {@code runNow} also read the dead rows if the tables
+ * were nearly empty when they were last analyzed.
  */
 public interface VacuumBlocker {
 

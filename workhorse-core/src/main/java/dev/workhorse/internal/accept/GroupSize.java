@@ -43,7 +43,8 @@ final class GroupSize {
 	 * before the size limit is reached.
 	 */
 	boolean shouldCheckRemainingPayloads() {
-		return !this.remainingPayloadsChecked && this.heapBytes - this.payloadUtf8Bytes > HeapShare.MAX_GROUP_HEAP_BYTES / 8;
+		return !this.remainingPayloadsChecked
+				&& this.heapBytes - this.payloadUtf8Bytes > HeapShare.MAX_GROUP_HEAP_BYTES / 8;
 	}
 
 	/**

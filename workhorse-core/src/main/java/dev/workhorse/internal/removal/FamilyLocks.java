@@ -104,9 +104,11 @@ final class FamilyLocks {
 	private Family findFamily(List<UUID> jobIds) {
 		List<UUID> ids = this.session.jdbc()
 			.query(FIND_FAMILY, idsParameter(jobIds), (row, index) -> row.getObject("id", UUID.class));
-		return new Family(ids, this.session.jdbc()
-			.query(FIND_QUOTING_ANCESTORS, idsParameter(ids), (row, index) -> new Ancestor(row.getObject("id", UUID.class),
-					Set.copyOf(SqlValues.texts(row, "child_names")))));
+		return new Family(ids,
+				this.session.jdbc()
+					.query(FIND_QUOTING_ANCESTORS, idsParameter(ids),
+							(row, index) -> new Ancestor(row.getObject("id", UUID.class),
+									Set.copyOf(SqlValues.texts(row, "child_names")))));
 	}
 
 	private static MapSqlParameterSource idsParameter(List<UUID> jobIds) {

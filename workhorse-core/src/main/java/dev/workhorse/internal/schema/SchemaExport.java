@@ -126,7 +126,8 @@ public final class SchemaExport {
 		return changeSets;
 	}
 
-	private static void writeMigrationFiles(List<ChangeSet> changeSets, String prefix, PrintStream out) throws IOException {
+	private static void writeMigrationFiles(List<ChangeSet> changeSets, String prefix, PrintStream out)
+			throws IOException {
 		int number = 1;
 		for (ChangeSet changeSet : changeSets) {
 			Path file = Path.of(String.format(Locale.ROOT, "%s_%03d__%s.sql", prefix, number++, changeSet.name()));

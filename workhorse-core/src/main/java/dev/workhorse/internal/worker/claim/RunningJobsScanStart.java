@@ -44,7 +44,8 @@ final class RunningJobsScanStart {
 			.addValue("running_since",
 					ScanOverlap
 						.toSqlTimestamp((this.snapshot.exists()) ? this.earliestRunningStart : ScanOverlap.START))
-			.addValue("counted_ms_ago", LOOKBACK_MARGIN.plusNanos(this.claimSentAt - this.runningJobsCountedAt).toMillis());
+			.addValue("counted_ms_ago",
+					LOOKBACK_MARGIN.plusNanos(this.claimSentAt - this.runningJobsCountedAt).toMillis());
 	}
 
 	/**

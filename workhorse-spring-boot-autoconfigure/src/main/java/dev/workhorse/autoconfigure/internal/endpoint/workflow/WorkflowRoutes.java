@@ -40,7 +40,8 @@ public final class WorkflowRoutes {
 	}
 
 	public List<Route> routes() {
-		return List.of(Route.get("workflows").reading(Parameters.PAGE_SIZE).httpOnly().to(this::listWorkflowsInProgress),
+		return List.of(
+				Route.get("workflows").reading(Parameters.PAGE_SIZE).httpOnly().to(this::listWorkflowsInProgress),
 				Route.get("workflows/{id}").httpOnly().to(this::showGraph));
 	}
 
