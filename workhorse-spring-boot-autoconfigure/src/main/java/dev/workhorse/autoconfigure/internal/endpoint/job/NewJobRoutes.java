@@ -100,7 +100,7 @@ public final class NewJobRoutes {
 			throw badRequest(ex, request.masker());
 		}
 		catch (StartRefusedException ex) {
-			throw refusal(Objects.toString(ex.getMessage()));
+			throw badRequest(Objects.toString(ex.getMessage()));
 		}
 	}
 
