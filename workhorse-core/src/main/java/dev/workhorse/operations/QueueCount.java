@@ -5,7 +5,8 @@ package dev.workhorse.operations;
  *
  * @param queue the queue
  * @param state the state
- * @param jobs the number of jobs, counted up to {@link Jobs#COUNT_LIMIT} in all
+ * @param jobs the number of jobs; counting stops at {@link Jobs#COUNT_LIMIT} for the
+ * ready jobs of each queue, and for each other state
  */
 public record QueueCount(String queue, JobState state, long jobs) {
 

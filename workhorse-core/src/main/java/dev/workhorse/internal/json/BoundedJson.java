@@ -28,6 +28,7 @@ public final class BoundedJson extends Writer {
 
 	private long remainingCharacters;
 
+	/** Set if {@link CallMemory} has refused the heap that the JSON text needs. */
 	private @Nullable TransientDataAccessResourceException memoryReservationFailure;
 
 	private BoundedJson(int maxBytes) {
