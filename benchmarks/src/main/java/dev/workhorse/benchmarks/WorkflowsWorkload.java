@@ -29,8 +29,8 @@ final class WorkflowsWorkload implements Workload {
 			for (Shape shape : shapes) {
 				warmUp.run("Workhorse's " + shape.name(), () -> shape.rate(workhorse));
 				warmUp.run("DBOS's " + shape.name(), () -> shape.rate(dbos));
+				table.append(compare(database, shape, workhorse, dbos, arguments.rounds()));
 			}
-			shapes.forEach((shape) -> table.append(compare(database, shape, workhorse, dbos, arguments.rounds())));
 		}
 		return new Section(table + warmUp.note(), null);
 	}
