@@ -1,7 +1,9 @@
 package dev.workhorse.benchmarks;
 
 import java.nio.file.Path;
+import java.util.List;
 
+import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -12,6 +14,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
  * Runs a few workloads for a moment, so that they cannot rot. What they measure means
@@ -35,6 +38,14 @@ class BenchmarksIntegrationTests {
 					"<!-- benchmark: old-transaction -->", "1,000 jobs, all of them", "<!-- benchmark: idle -->",
 					"| retries |");
 		assertThat(directory.resolve("images/performance-enqueue.svg")).exists();
+	}
+
+	@Test
+	void viewsOfThePageCanBeLoaded() throws Exception {
+		try (BenchmarkDatabase database = new BenchmarkDatabase()) {
+			PageViews page = new PageViews(Workhorse.builder(database.pool(2)).build(), database.jdbc());
+			assertThatNoException().isThrownBy(() -> page.load(List.of("queues")));
+		}
 	}
 
 	@Test
