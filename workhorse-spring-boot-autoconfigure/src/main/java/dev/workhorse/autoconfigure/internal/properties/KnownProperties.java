@@ -41,6 +41,7 @@ final class KnownProperties {
 		add(ROOT.append("metrics.per-store"), Boolean.class);
 		add(ROOT.append("web.problem-details"), Boolean.class);
 		add(ENDPOINT.append("anonymous-access"), String.class);
+		add(ENDPOINT.append("startable-types"), List.class);
 		add(ENDPOINT.append("roles"), List.class);
 		add(ENDPOINT.append("show-values"), String.class);
 		// Spring Boot defines these properties for every actuator endpoint.
