@@ -33,7 +33,7 @@ class RunbookDocsTests {
 	@Test
 	void eachKindOfIssueHasASection() {
 		String issue = read("workhorse-core/src/main/java/dev/workhorse/operations/Issue.java");
-		String kinds = find("Return what is wrong: ([^.]*)", issue).get(0);
+		String kinds = find("Return the kind of problem: ([^.]*)", issue).get(0);
 		assertThat(find("(?m)^### `(.*)`$", read(RUNBOOK)))
 			.containsExactlyInAnyOrderElementsOf(find("\\{@code ([a-z-]+)}", kinds));
 	}
