@@ -1,7 +1,10 @@
 package dev.workhorse.internal.worker.claim;
 
 import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Claims jobs for free handler threads from a queue with limits, and avoids the costly
@@ -11,6 +14,10 @@ import java.util.Optional;
  * notified of a ready job, a claim first checks whether the queue has any ready job. That
  * pre-check loses no wake-up: a claim can take only jobs that its snapshot shows as
  * ready, and a job that becomes ready later wakes the dispatcher again in either case.
+ * <li>Among several nodes, the pre-check often finds a new job that the node which
+ * enqueued it is about to claim. If the only limit is the concurrency per key, and the
+ * previous claim took every job that could start, the end of a job helps only the jobs of
+ * its own key. The pre-check then ignores the other jobs.
  * <li>If the only limit is the concurrency per key, and all ready jobs fit into the
  * claim, {@code claim-few-jobs.sql} takes every job that can start. No key has to wait
  * for another then, so the round robin stays where it is.
@@ -40,6 +47,12 @@ final class LimitedClaimShortcuts {
 	 */
 	private volatile boolean notifiedOfReadyJob = true;
 
+	/**
+	 * The job types of the previous claim if that claim left no job that could start, and
+	 * otherwise empty.
+	 */
+	private Collection<String> typesWithoutStartableJob = Set.of();
+
 	LimitedClaimShortcuts(PostgresClaims claims, QueueSettings settings, LimitedClaims limitedClaims) {
 		this.claims = claims;
 		this.settings = settings;
@@ -63,22 +76,43 @@ final class LimitedClaimShortcuts {
 	private Optional<SlotClaim> tryShortcuts(ClaimRequest request) {
 		boolean announced = this.notifiedOfReadyJob;
 		this.notifiedOfReadyJob = false;
+		boolean onlyFreedKeysCanStart = this.settings.limitsOnlyConcurrencyPerKey()
+				&& this.typesWithoutStartableJob.containsAll(request.types());
+		this.typesWithoutStartableJob = Set.of();
 		if (!this.limitedClaims.allowsShortcuts()) {
 			return Optional.empty();
 		}
+		Set<String> freedKeys = this.limitedClaims.takeFreedKeys();
+		Set<String> keysToCheck = (onlyFreedKeysCanStart) ? freedKeys : Set.of();
 		Optional<SlotClaim> claim = (announced) ? Optional.empty()
-				: this.emptyQueueCheckBackOff.attempt(() -> claimNothingIfEmpty(request.queue()));
+				: this.emptyQueueCheckBackOff.attempt(() -> claimNothingUnlessReady(request.queue(), keysToCheck));
 		if (claim.isEmpty() && this.settings.limitsOnlyConcurrencyPerKey()) {
 			claim = this.fewJobsClaimBackOff.attempt(() -> claimFewJobs(request));
 		}
-		if (claim.isPresent()) {
-			this.limitedClaims.forgetFreedKeys();
+		if (claim.isEmpty()) {
+			freedKeys.forEach(this.limitedClaims::onKeyFreed);
+		}
+		else if (tookAllStartableJobs(claim.get(), request)) {
+			this.typesWithoutStartableJob = request.types();
 		}
 		return claim;
 	}
 
-	private Optional<SlotClaim> claimNothingIfEmpty(String queue) {
-		return (this.claims.hasReadyJob(queue)) ? Optional.empty() : Optional.of(SlotClaim.NOTHING);
+	private static boolean tookAllStartableJobs(SlotClaim claim, ClaimRequest request) {
+		return claim.jobs().size() < request.maxJobs() && claim.untilNext().equals(SlotClaim.UNTIL_WOKEN);
+	}
+
+	/**
+	 * Run the pre-check.
+	 * @param keys the concurrency keys whose ready jobs need a claim; if empty, every
+	 * ready job does
+	 * @return empty if a claim is needed
+	 */
+	private Optional<SlotClaim> claimNothingUnlessReady(String queue, Set<String> keys) {
+		List<Optional<String>> ready = this.claims.findKeysOfReadyJobs(queue);
+		boolean needsClaim = (keys.isEmpty()) ? !ready.isEmpty()
+				: ready.size() > MAX_FEW_JOBS || ready.stream().flatMap(Optional::stream).anyMatch(keys::contains);
+		return (needsClaim) ? Optional.empty() : Optional.of(SlotClaim.NOTHING);
 	}
 
 	private Optional<SlotClaim> claimFewJobs(ClaimRequest request) {

@@ -3,6 +3,7 @@ package dev.workhorse.internal.worker.claim;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
@@ -59,6 +60,71 @@ class LimitedClaimShortcutsIntegrationTests extends AbstractPartsTests {
 		this.claimer.onKeyFreed("a");
 		assertThat(claim()).isEqualTo(SlotClaim.NOTHING);
 		assertThat(sent()).containsExactly(PRE_CHECK);
+	}
+
+	@Test
+	void endOfAJobLeavesNewJobsOfOtherKeysToTheNodeThatEnqueuedThem() {
+		start(ONE_PER_KEY);
+		keyed("b");
+		job("concurrency_key = null");
+		for (String key : List.of("a", "c")) {
+			this.claimer.onKeyFreed(key);
+			assertThat(claim()).isEqualTo(SlotClaim.NOTHING);
+		}
+		assertThat(sent()).containsExactly(PRE_CHECK, PRE_CHECK);
+		assertThat(claim().jobs()).as("a claim with another cause").hasSize(2);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 0, LimitedClaimShortcuts.MAX_FEW_JOBS, LimitedClaimShortcuts.MAX_FEW_JOBS + 1 })
+	void endOfAJobStartsTheNextJobOfItsKeyBehindOthers(int jobsAhead) {
+		start(ONE_PER_KEY);
+		running("concurrency_key = 'b'");
+		jobs(jobsAhead, "concurrency_key = 'b', priority = 1");
+		UUID next = keyed("a");
+		this.claimer.onKeyFreed("a");
+		assertThat(ids(claim().jobs())).containsExactly(next);
+	}
+
+	@Test
+	void endOfAJobStartsAJobOfAnotherKeyUnderATotalLimit() {
+		start(WITH_TOTAL);
+		claim();
+		UUID other = keyed("b");
+		this.claimer.onKeyFreed("a");
+		assertThat(ids(claim().jobs())).containsExactly(other);
+	}
+
+	@Test
+	void endOfAJobStartsAJobWhoseKeyThePreviousClaimFoundBusy() {
+		start(ONE_PER_KEY);
+		UUID skipped = keyed("b");
+		whileLocked("select workhorse.try_lock_key('q', 'b')", this::claim);
+		this.claimer.onKeyFreed("a");
+		assertThat(ids(claim().jobs())).containsExactly(skipped);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2 })
+	void endOfAJobStartsAJobOfAnotherKeyAfterAClaimThatFilledAllSlots(int ready) {
+		start(ONE_PER_KEY);
+		jobs(ready, "concurrency_key = job_id");
+		this.claimer.onJobReady();
+		assertThat(this.claimer.claimForFreeSlots(1).jobs()).hasSize(1);
+		keyed("b");
+		this.claimer.onKeyFreed("a");
+		assertThat(claim().jobs()).hasSize(ready);
+	}
+
+	@Test
+	void endOfAJobStartsAJobOfATypeThatThePreviousClaimLeftOut() {
+		LimitedClaims general = new LimitedClaims(countedClaims(), ONE_PER_KEY,
+				new ClaimScanState(this.handlers.keySet(), this.snapshot));
+		LimitedClaimShortcuts shortcuts = new LimitedClaimShortcuts(countedClaims(), ONE_PER_KEY, general);
+		UUID leftOut = keyed("b");
+		assertThat(shortcuts.claim(request("other"))).isEqualTo(SlotClaim.NOTHING);
+		general.onKeyFreed("a");
+		assertThat(ids(shortcuts.claim(request("other", "work")).jobs())).containsExactly(leftOut);
 	}
 
 	@Test
@@ -221,11 +287,17 @@ class LimitedClaimShortcutsIntegrationTests extends AbstractPartsTests {
 
 	/** Create a claimer, and make the claim with which its dispatcher starts. */
 	private void start(QueueSettings settings) {
-		PostgresClaims counted = new PostgresClaims(new SchemaJdbc(this.counter.dataSource(), "workhorse"), NODE, LEASE,
-				1_000);
-		this.claimer = new JobClaimer("q", settings, counted, this.handlers, this.snapshot);
+		this.claimer = new JobClaimer("q", settings, countedClaims(), this.handlers, this.snapshot);
 		assertThat(claim().jobs()).isEmpty();
 		this.counter.reset();
+	}
+
+	private PostgresClaims countedClaims() {
+		return new PostgresClaims(new SchemaJdbc(this.counter.dataSource(), "workhorse"), NODE, LEASE, 1_000);
+	}
+
+	private static ClaimRequest request(String... types) {
+		return new ClaimRequest("q", Set.of(types), null, SLOTS, ClaimRequest.FROM_START);
 	}
 
 	private UUID keyed(String key) {
@@ -257,7 +329,7 @@ class LimitedClaimShortcutsIntegrationTests extends AbstractPartsTests {
 				kinds.add(FEW);
 			}
 			else {
-				kinds.add((sql.startsWith("select true as found")) ? PRE_CHECK : sql);
+				kinds.add((sql.contains("as ready_key")) ? PRE_CHECK : sql);
 			}
 		}
 		this.counter.reset();
