@@ -2,10 +2,13 @@ package dev.workhorse.internal.durable;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -30,11 +33,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * Tests for effects while the pool that the worker shares with its handlers is full.
@@ -206,6 +211,50 @@ class FullPoolIntegrationTests {
 		end.countDown();
 	}
 
+	@Test
+	void effectIsStoredWhileItsHandlerContinuesAlthoughThePoolHasTimedOut() {
+		TimingOutPool pool = new TimingOutPool();
+		UUID id = enqueue();
+		Workhorse node = pool.startManually((job) -> {
+			orderAndCharge(job, 0);
+			int requests = pool.effectRequests.get();
+			Polling.await("two more timeouts").until(() -> pool.effectRequests.get() >= requests + 2);
+			pool.full.set(false);
+			Polling.await("the effect").until(() -> storedEffects() == 1);
+		});
+		Waits.EFFECT.skipDuring(() -> node.run(id));
+		assertChargedItsOrder(id);
+	}
+
+	@Test
+	void effectNeedsNoFurtherConnectionOnceItsHandlerHasCommitted() {
+		TimingOutPool pool = new TimingOutPool();
+		Workhorse node = pool.startManually((job) -> orderAndCharge(job, 0));
+		Waits.EFFECT.skipDuring(() -> node.run(enqueue()));
+		// All effects share one thread, so any retry for the first job comes before the
+		// second job's retry.
+		int requests = pool.effectRequests.get();
+		CompletableFuture<?> second = CompletableFuture.runAsync(() -> node.run(enqueue()));
+		Polling.await("a timeout of the second effect")
+			.until(() -> this.charged.size() == 2 && pool.effectRequests.get() > requests);
+		pool.full.set(false);
+		second.join();
+		assertThat(pool.effectConnections).hasValueLessThanOrEqualTo(1);
+	}
+
+	@Test
+	void handlerThatSwallowsItsRollbackLeavesTheCallersTransactionAlone() {
+		UUID id = enqueue();
+		Workhorse node = startManually(1, HandlerDefinition.of(this.type, String.class, (payload, job) -> {
+			Throwable unused = catchThrowable(() -> requiresNew(() -> charge(job, 1)));
+			return null;
+		}));
+		TransactionTemplate caller = new TransactionTemplate(new JdbcTransactionManager(database.dataSource()));
+		Waits.EFFECT.skipDuring(() -> caller.executeWithoutResult((status) -> node.run(id)));
+		assertThat(this.nodes.job(id).state()).isEqualTo(JobState.SUCCEEDED);
+		assertThat(this.charged).hasSize(1);
+	}
+
 	private long orderAndCharge(JobContext job, int requests) {
 		long order = order(job);
 		return job.effect("charge", Long.class, () -> {
@@ -303,6 +352,44 @@ class FullPoolIntegrationTests {
 
 	private UUID enqueue() {
 		return database.queue().enqueue(this.type, "x", EnqueueOptions.defaults().queue(this.type).maxAttempts(1));
+	}
+
+	/**
+	 * A pool that gives the thread that stores effects no connection while it is full.
+	 */
+	private final class TimingOutPool extends DelegatingDataSource {
+
+		private final AtomicBoolean full = new AtomicBoolean(true);
+
+		private final AtomicInteger effectRequests = new AtomicInteger();
+
+		private final AtomicInteger effectConnections = new AtomicInteger();
+
+		TimingOutPool() {
+			super(poolOf(3));
+		}
+
+		Workhorse startManually(Consumer<JobContext> work) {
+			FullPoolIntegrationTests.this.jdbc.setDataSource(this);
+			return FullPoolIntegrationTests.this.nodes.start(this,
+					(builder) -> builder.manual()
+						.workOn(FullPoolIntegrationTests.this.type, 1)
+						.handler(transactional(work)));
+		}
+
+		@Override
+		public Connection getConnection() throws SQLException {
+			if (Thread.currentThread().getName().equals("workhorse-effects")) {
+				boolean timesOut = this.full.get();
+				this.effectRequests.incrementAndGet();
+				if (timesOut) {
+					throw new SQLTransientConnectionException("Connection is not available");
+				}
+				this.effectConnections.incrementAndGet();
+			}
+			return super.getConnection();
+		}
+
 	}
 
 }
