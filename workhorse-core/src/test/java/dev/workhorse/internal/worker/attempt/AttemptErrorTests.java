@@ -37,6 +37,16 @@ class AttemptErrorTests {
 	}
 
 	@Test
+	void shortStackKeepsTheFramesOfFiveErrorsAndOfTheRootCause() {
+		Throwable error = null;
+		for (int i = 0; i < 7; i++) {
+			error = new IllegalStateException("Failed", error);
+			error.setStackTrace(new StackTraceElement[] { FRAME });
+		}
+		assertThat(stack(error).lines().filter((line) -> line.startsWith("\tat "))).hasSize(6);
+	}
+
+	@Test
 	void errorThatHidesItsFramesKeepsItsCause() {
 		assertThat(stack(new IllegalStateException(new IOException("Reset")) {
 
