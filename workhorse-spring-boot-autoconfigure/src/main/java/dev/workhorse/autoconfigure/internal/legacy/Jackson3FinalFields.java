@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -78,7 +79,9 @@ public final class Jackson3FinalFields extends ValueDeserializerModifier {
 			@Nullable Object stored) {
 		if (ObjectUtils.isEmpty(initial) == ObjectUtils.isEmpty(stored)
 				&& serializesToStoredValue(initial, stored, property.getType())) {
-			return (isEmptyAndImmutable(initial)) ? stored : initial;
+			// Equal JSON is not enough: a Set in a field of type Collection is read as a
+			// List.
+			return (isEmptyAndImmutable(initial) && Objects.equals(initial, stored)) ? stored : initial;
 		}
 		this.log.logOnce("Set the final field {} to its stored value. To keep the constructor's, mark it @JsonIgnore",
 				property.getMember().getFullName());

@@ -5,6 +5,7 @@ import java.text.SimpleDateFormat;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Date;
@@ -120,6 +121,13 @@ class FinalFieldsTests {
 	}
 
 	@Test
+	void emptySetStaysASetIfItsFieldWouldBeReadAsAList() {
+		Basket basket = (Basket) this.codec.read(this.codec.write(new Basket()), Basket.class);
+		assertThat((Object) basket.labels).isEqualTo(Set.of());
+		assertThat(basket.extras).isEqualTo(Set.of());
+	}
+
+	@Test
 	void emptyViewStillShowsWhatTheHandlerAddsToItsField() {
 		Cart cart = (Cart) this.codec.read(this.codec.write(new Cart()), Cart.class);
 		cart.items.add("tea");
@@ -164,6 +172,10 @@ class FinalFieldsTests {
 		public final Set<String> coupons = Collections.emptySet();
 
 		public final Map<String, String> notes = Map.of();
+
+		public final Collection<String> labels = Set.of();
+
+		public final Object extras = Set.of();
 
 		public final Set<String> sizes = new TreeSet<>(Comparator.reverseOrder());
 
