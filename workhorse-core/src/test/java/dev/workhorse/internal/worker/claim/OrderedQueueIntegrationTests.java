@@ -16,7 +16,9 @@ import dev.workhorse.conductor.InvokeRequest;
 import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.worker.Nodes;
+import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.QueueLimits;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
@@ -198,6 +200,26 @@ class OrderedQueueIntegrationTests {
 			.handler(HandlerDefinition.of("place", String.class, (payload, job) -> ran.add(String.valueOf(payload)))));
 		Polling.await("all have run").until(() -> ran.size() == 3);
 		assertThat(ran).containsExactly("first", "second", "delayed");
+	}
+
+	@Test
+	void urgentJobSpeedsUpOnlyTheJobsAheadOfItInItsKey() {
+		List<String> ran = new CopyOnWriteArrayList<>();
+		String queue = database.unique("urgent");
+		EnqueueOptions.Schedulable options = EnqueueOptions.defaults().queue(queue);
+		database.queue().enqueue("urgent", "other key", options.concurrencyKey("a").priority(5));
+		database.queue().enqueue("urgent", "ahead", options.concurrencyKey("b"));
+		database.queue().enqueue("urgent", "urgent", options.concurrencyKey("b").priority(9));
+		database.queue().enqueue("urgent", "behind", options.concurrencyKey("b"));
+		// Without this limit, the node may claim its next job while key b still counts as
+		// running.
+		database.jobs()
+			.overrideLimits(queue, QueueLimits.none().withTotalConcurrency(1), new Audit("ada", "one by one"));
+		this.nodes.start((node) -> node.workOn(queue, 1)
+			.ordered(queue)
+			.handler(HandlerDefinition.of("urgent", String.class, (payload, job) -> ran.add(String.valueOf(payload)))));
+		Polling.await("all have run").until(() -> ran.size() == 4);
+		assertThat(ran).containsExactly("ahead", "urgent", "other key", "behind");
 	}
 
 	@ParameterizedTest
