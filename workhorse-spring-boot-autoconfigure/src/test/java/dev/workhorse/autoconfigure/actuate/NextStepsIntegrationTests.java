@@ -649,6 +649,53 @@ class NextStepsIntegrationTests {
 		assertSent("team");
 	}
 
+	@Test
+	void harmfulTypeStopsWithItsQueueAndIsRescheduledSoThatOthersGoOn() throws Exception {
+		List<HandlerDefinition> handlers = List.of(this.mail, mail("invoice"));
+		repair();
+		this.workers.deploy(handlers, QUEUE + "ordered=true");
+		UUID running = await(send("slow", OPTIONS), JobState.RUNNING);
+
+		page.open("queue/default");
+		act("Pause…", "Pause");
+		this.browser.awaitText("Paused since");
+		UUID waiting = send("ada", KEYED);
+		UUID invoice = this.queue.enqueue("invoice", "invoice", KEYED);
+		UUID delayed = send("delayed", OPTIONS.delay(MINUTE.multipliedBy(10)));
+		UUID expiring = send("expiring", OPTIONS.deadline(this.workers.now().plus(MINUTE)));
+		assertThat(this.jobs.find(running).orElseThrow().state()).isEqualTo(JobState.RUNNING);
+		page.open("jobs?type=mail");
+		act("Abort and run again…", "Abort 1 job and run again");
+		await(running, JobState.READY);
+
+		this.workers.deploy(handlers, QUEUE + "ordered=true", "workhorse.worker.queues.other.concurrency=1");
+		await(this.queue.enqueue("invoice", "other queue", OPTIONS.queue("other")), JobState.SUCCEEDED);
+		this.workers.pass(MINUTE.multipliedBy(2));
+		assertThat(this.sent).as("after the restart").containsExactly("other queue");
+
+		page.open("jobs?type=mail").click("ready");
+		this.browser.awaitText("3 jobs found.");
+		this.browser.click("Reschedule…");
+		this.browser.awaitText("Run at");
+		this.browser.run("document.querySelector('dialog[open] [name=runAt]').value = '2030-01-03T00:00'");
+		act("Continue", "Reschedule 2 jobs");
+		page.open("queue/default");
+		act("Resume…", "Resume");
+		await(invoice, JobState.SUCCEEDED);
+		await(expiring, JobState.FAILED);
+		this.jobs.dismiss(expiring, AUDIT);
+		await(send("new", OPTIONS), JobState.SUCCEEDED);
+		this.workers.pass(HOUR);
+		await(delayed, JobState.SUCCEEDED);
+		assertThat(List.of(running, waiting)).extracting((job) -> this.jobs.find(job).orElseThrow().state())
+			.containsOnly(JobState.SCHEDULED);
+
+		this.slowMail.countDown();
+		this.workers.deploy(handlers, QUEUE + "ordered=true");
+		this.workers.pass(DAY.multipliedBy(3));
+		assertSent("other queue", "invoice", "new", "delayed", "slow", "ada");
+	}
+
 	private void loseTheSchedule() throws Exception {
 		deploy();
 		this.workers.pass(Duration.ofMinutes(5));
