@@ -53,8 +53,7 @@ final class RecurringRunCollapser {
 		// page, and the rest then needs no query.
 		int few = Math.min(ids.size(), max + MAX_COLLAPSED_ROWS);
 		boolean tookAll = addToRows(ids.subList(0, few), rows) && addToRows(ids.subList(few, ids.size()), rows);
-		return new SearchStepResult(describe(rows, search, scan), (tookAll) ? scan.lastId() : rows.last,
-				scan.scanned());
+		return new FoundStep(describe(rows, search, scan), (tookAll) ? scan.lastId() : rows.last, scan.scanned());
 	}
 
 	// A group of runs that is collapsed into one row (a fold) is listed at the position

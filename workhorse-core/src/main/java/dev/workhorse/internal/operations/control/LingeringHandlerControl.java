@@ -37,7 +37,7 @@ public final class LingeringHandlerControl {
 
 	public List<LingeringHandler> list() {
 		return this.transaction.query(LIST_LINGERING_HANDLERS, new MapSqlParameterSource(),
-				(row, index) -> new FoundLingeringHandler(row.getObject("job_id", UUID.class), row.getString("queue"),
+				(row, index) -> new Found(row.getObject("job_id", UUID.class), row.getString("queue"),
 						row.getString("type"), row.getString("node"), row.getString("cause"),
 						SqlValues.instant(row, "since")));
 	}
@@ -49,7 +49,7 @@ public final class LingeringHandlerControl {
 		return !queues.isEmpty();
 	}
 
-	private record FoundLingeringHandler(UUID jobId, String queue, String type, String node, String cause,
+	private record Found(UUID jobId, String queue, String type, String node, String cause,
 			Instant since) implements LingeringHandler {
 	}
 

@@ -113,17 +113,17 @@ public final class BlockedReasons {
 
 		static Row read(ResultSet row, boolean ready) throws SQLException {
 			return new Row(row.getObject("held_id", UUID.class), row.getString("queue"), ready,
-					(row.getString("kind") != null) ? BlockedReason.read(row) : null);
+					(row.getString("kind") != null) ? Hold.read(row) : null);
 		}
 
 	}
 
-	private record BlockedReason(String kind, String queue, @Nullable String name, @Nullable String filter,
+	private record Hold(String kind, String queue, @Nullable String name, @Nullable String filter,
 			@Nullable String concurrencyKey, @Nullable Integer limit, @Nullable UUID jobId, @Nullable Instant until,
 			@Nullable Long count, @Nullable Long total, boolean isGroup, boolean isCapped) implements JobHold {
 
-		static BlockedReason read(ResultSet row) throws SQLException {
-			return new BlockedReason(row.getString("kind"), row.getString("queue"), row.getString("name"),
+		static Hold read(ResultSet row) throws SQLException {
+			return new Hold(row.getString("kind"), row.getString("queue"), row.getString("name"),
 					row.getString("filter"), row.getString("concurrency_key"), row.getObject("max", Integer.class),
 					row.getObject("job_id", UUID.class), SqlValues.instantOrNull(row, "until"),
 					row.getObject("count", Long.class), row.getObject("total", Long.class), row.getBoolean("is_group"),

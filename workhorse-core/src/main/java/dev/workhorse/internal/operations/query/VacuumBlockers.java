@@ -44,13 +44,13 @@ public final class VacuumBlockers {
 		}
 		return this.transaction
 			.<VacuumBlocker>query(FIND_VACUUM_BLOCKER, new MapSqlParameterSource(),
-					(row, index) -> new FoundBlocker(row.getString("kind"),
-							PrintableText.of(row.getString("description")), SqlValues.instant(row, "since")))
+					(row, index) -> new Found(row.getString("kind"), PrintableText.of(row.getString("description")),
+							SqlValues.instant(row, "since")))
 			.stream()
 			.findFirst();
 	}
 
-	private record FoundBlocker(String kind, String description, Instant since) implements VacuumBlocker {
+	private record Found(String kind, String description, Instant since) implements VacuumBlocker {
 	}
 
 }

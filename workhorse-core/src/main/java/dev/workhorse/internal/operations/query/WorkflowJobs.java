@@ -78,13 +78,13 @@ final class WorkflowJobs {
 
 	private static WorkflowJob read(ResultSet row, Map<UUID, List<JobHold>> blockedReasons) throws SQLException {
 		UUID id = row.getObject("id", UUID.class);
-		return new DescribedJob(id, row.getString("queue"), row.getString("type"), JobState.of(row.getString("state")),
+		return new Described(id, row.getString("queue"), row.getString("type"), JobState.of(row.getString("state")),
 				SqlValues.instant(row, "created_at"), blockedReasons.getOrDefault(id, List.of()),
 				row.getString("error_type"), SqlValues.textWithEllipsisIfCut(row, "error_message"));
 	}
 
-	private record DescribedJob(UUID id, String queue, String type, JobState state, Instant createdAt,
-			List<JobHold> holds, @Nullable String errorType, @Nullable String errorMessage) implements WorkflowJob {
+	private record Described(UUID id, String queue, String type, JobState state, Instant createdAt, List<JobHold> holds,
+			@Nullable String errorType, @Nullable String errorMessage) implements WorkflowJob {
 	}
 
 }

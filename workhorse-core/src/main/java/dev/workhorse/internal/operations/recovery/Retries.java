@@ -72,13 +72,13 @@ public final class Retries {
 				(session) -> RecoveryLock.runWithJobsLocked(session, named, (lock) -> {
 					JobRetryState state = readRetryStates(session.jdbc(), named, request, false).get(0);
 					if (state.repeated()) {
-						return new RetryResult(List.of());
+						return new Retried(List.of());
 					}
 					state.requireDeadLetter();
 					List<UUID> group = lockJobsRetriedTogether(session.jdbc(), lock, named,
 							(state.dismissed()) ? jobId : NO_JOB_ID);
 					requeueDeadLetters(session, group, request);
-					return new RetryResult(group);
+					return new Retried(group);
 				}));
 	}
 
@@ -216,7 +216,7 @@ public final class Retries {
 
 	}
 
-	private record RetryResult(List<UUID> jobIds) implements Retry {
+	private record Retried(List<UUID> jobIds) implements Retry {
 
 		@Override
 		public boolean isRepeat() {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * search is complete
  * @param scanned the number of scanned jobs
  */
-record SearchStepResult(List<SearchHit> hits, @Nullable UUID lastId, int scanned) implements SearchStep {
+record FoundStep(List<SearchHit> hits, @Nullable UUID lastId, int scanned) implements SearchStep {
 
 	@Override
 	public @Nullable String next() {
