@@ -144,6 +144,11 @@ class ProbedWorkflows {
 		job.awaitSignal("share", Share.class, DAY);
 	}
 
+	@JobHandler("startable")
+	int startable(Share share) {
+		return share.percent();
+	}
+
 	@JobHandler("listening")
 	void listening(JobContext job) {
 		job.awaitEvent("payment", EventMatch.of("paid").where("/order", 7), Object.class);

@@ -78,6 +78,7 @@ class ReleasedActuatorIntegrationTests {
 					"management.endpoints.web.exposure.include=workhorse,health",
 					"management.endpoint.health.show-details=always",
 					"management.endpoint.workhorse.access=unrestricted",
+					"management.endpoint.workhorse.startable-types=startable",
 					"management.endpoint.workhorse.show-values=always");
 	}
 

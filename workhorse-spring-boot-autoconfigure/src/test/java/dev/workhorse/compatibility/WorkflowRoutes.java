@@ -38,6 +38,8 @@ final class WorkflowRoutes {
 			assertThat(get(list).path("items")).as(list).isNotEmpty();
 		}
 		assertThat(get("signals/{share}").at("/items/1/discardMessage").isString()).isTrue();
+		assertThat(get("search?ids={dead}&oldestFirst=true").at("/items/0/errorMessage").isString()).isTrue();
+		assertThat(get("search?ids={dead}&node=absent").path("items")).isEmpty();
 		assertThat(get("search?fold=true").path("items")).isNotEmpty();
 		assertThat(get("search-counts?type=logging").at("/all/count").asInt()).isPositive();
 		assertThat(get("search?q=bank&onlyInErrors=true").path("items")).isNotEmpty();
@@ -76,6 +78,24 @@ final class WorkflowRoutes {
 		prepare(Map.of("action", "erase", "ids", this.ids.get("dead").toString()));
 		this.responses.act(ENDPOINT + "bulk-actions/{bulk}", "proceed");
 		assertThat(get("diagnoses/{dead}").has("erasure")).isTrue();
+		prepare(Map.of("action", "abort", "type", "logging", "startedBy", Instant.now().toString()));
+		startAndCopyJob();
+	}
+
+	private void startAndCopyJob() {
+		assertThat(get("new-jobs").path("items")).isNotEmpty();
+		Map<String, String> request = Map.of("requestId", "first", "payload", "{\"percent\": 50}");
+		String started = start(request, "created").path("jobId").asString();
+		start(request, "repeated");
+		this.ids.put("started", UUID.fromString(started));
+		assertThat(get("new-jobs/startable?copyOf={started}").has("payload")).isTrue();
+		start(Map.of("requestId", "copy", "copyOf", started, "onlyIfDeadLetter", "true"), "not-a-dead-letter");
+	}
+
+	private JsonNode start(Map<String, String> request, String outcome) {
+		JsonNode response = this.responses.act(ENDPOINT + "new-jobs/startable", "start", request);
+		assertThat(response.path("outcome").asString()).isEqualTo(outcome);
+		return response;
 	}
 
 	Set<String> lines() {
