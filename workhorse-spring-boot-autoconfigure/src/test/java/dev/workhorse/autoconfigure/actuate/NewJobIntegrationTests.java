@@ -301,6 +301,44 @@ class NewJobIntegrationTests {
 	}
 
 	@Test
+	void copyReplacesADeadLetterForItsDependentsOnlyIfItTakesItsKey() {
+		UUID letter = deadLetter();
+		copyUntilItSucceeds("invoice.capture", letter, capture(this.invoice + 1, "1"));
+		await(queue.enqueue("payment", "DE02", EnqueueOptions.defaults().after(letter)), JobState.FAILED);
+		copyUntilItSucceeds("invoice.capture", letter, capture(this.invoice, "1"));
+		await(queue.enqueue("payment", "DE02", EnqueueOptions.defaults().after(letter)), JobState.SUCCEEDED);
+	}
+
+	@Test
+	void copyThatTakesAKeyHeldWhileUnfinishedReplacesTheDeadLetterForItsDependents() {
+		UUID letter = queue.enqueue(new Export("edith"), EnqueueOptions.defaults().after(deadLetter()));
+		await(letter, JobState.FAILED);
+		copyUntilItSucceeds("export", letter, null);
+		await(queue.enqueue("payment", "DE02", EnqueueOptions.defaults().after(letter)), JobState.SUCCEEDED);
+	}
+
+	@Test
+	void requestThatLosesItsConnectionSaysSoAndCanBeRepeated() {
+		UUID letter = deadLetter();
+		Object[] request = { "copyOf", letter, "payload", capture(this.invoice, "1") };
+		Answer lost = shop.getBean(TransactionTemplate.class).execute((transaction) -> {
+			jobs.dismiss(letter, BOB);
+			int holder = shop.getBean(JdbcTemplate.class).queryForObject("select pg_backend_pid()", Integer.class);
+			CompletableFuture<Answer> copy = CompletableFuture.supplyAsync(() -> start("invoice.capture", request));
+			Polling.await("the end of the waiting request").until(() -> {
+				jdbc.queryForList("""
+						select pg_terminate_backend(pid) from pg_stat_activity
+						where datname = current_database() and ? = any (pg_blocking_pids(pid))""", holder);
+				return copy.isDone();
+			});
+			return copy.join();
+		});
+		assertThat(lost.status()).as(lost.body()).isEqualTo(503);
+		assertThat(lost.body()).contains("lost its database connection");
+		start("invoice.capture", request).job("created");
+	}
+
+	@Test
 	void failedDismissalRollsTheCopyAndTheReleaseBack() {
 		UUID letter = deadLetter();
 		List<UUID> before = StartableShop.ids(jobs);
@@ -446,6 +484,11 @@ class NewJobIntegrationTests {
 			.isThrownBy(() -> new WorkhorseEndpointAutoConfiguration()
 				.workhorseStartableTypes(new WorkhorseEndpointProperties(Show.NEVER, Set.of(), null, Set.of(type))))
 			.withMessageContaining("startable-types");
+	}
+
+	private void copyUntilItSucceeds(String type, UUID original, String payload) {
+		await(start(type, "requestId", UUID.randomUUID(), "copyOf", original, "payload", payload).job("created"),
+				JobState.SUCCEEDED);
 	}
 
 	private UUID deadLetter() {

@@ -143,7 +143,7 @@ class NewJobPageIntegrationTests {
 		UUID letter = deadLetter(9007199254740995L);
 		copy(letter);
 		assertThat(this.browser.awaitText("The failed job will be dismissed"))
-			.contains("without a parent, prerequisites or dependents");
+			.contains("without a parent or prerequisites");
 		inspect("copy-dead-letter");
 		type("amount", "19.90");
 		confirm("Start the copy");

@@ -91,7 +91,8 @@ function StartForm({ type, original, leavesFocus, close }) {
     ${original && html`
       <p class="warning">
         The copy runs every step, so payments, emails and other effects will happen again.
-        ${' '}It starts at once, without a parent, prerequisites or dependents.
+        ${' '}It starts at once, without a parent or prerequisites.
+        ${' '}Only if it takes over the key of a failed job does it replace that job for its dependents.
         ${isDeadLetter(original) && ' The failed job will be dismissed.'}
         ${LIVE_STATES.includes(original.state) && ' The original has not finished, and is not cancelled.'}
       </p>`}
