@@ -35,14 +35,8 @@ final class RetryVerdicts {
 	private static final int MIN_SUCCESSES_PER_RETRYING_JOB = 20;
 
 	/**
-	 * A job that has failed this many attempts is reported as an error, even if other
-	 * jobs of its type succeed.
-	 */
-	private static final int MIN_ATTEMPTS_FOR_ERROR = 5;
-
-	/**
-	 * The error groups that have many jobs or a repeatedly failing job, and whose job
-	 * type has too few recent successes.
+	 * The error groups that have many jobs, none of which has failed repeatedly, and
+	 * whose job type has too few recent successes.
 	 */
 	private final List<ErrorGroup> groupsWithFewSuccesses;
 
@@ -64,7 +58,7 @@ final class RetryVerdicts {
 	private static List<ErrorGroup> findGroupsWithFewSuccesses(RecentSuccesses successes, List<ErrorGroup> groups,
 			Instant now) {
 		List<ErrorGroup> suspect = groups.stream()
-			.filter((group) -> group.jobs() >= MANY_RETRYING_JOBS || failsRepeatedly(group))
+			.filter((group) -> group.jobs() >= MANY_RETRYING_JOBS && !failsRepeatedly(group))
 			.toList();
 		List<ErrorGroup> found = new ArrayList<>(
 				successes.withTooFewSuccesses(suspect, (group) -> new ExpectedSuccesses(group.type(),
@@ -75,12 +69,9 @@ final class RetryVerdicts {
 
 	Verdict of(ErrorGroup group) {
 		boolean fewSuccesses = this.groupsWithFewSuccesses.contains(group);
-		if (group.highestAttempt() >= MIN_ATTEMPTS_FOR_ERROR || (group.highestAttempt() > 0 && fewSuccesses)
+		if (failsRepeatedly(group) || (group.highestAttempt() > 0 && fewSuccesses)
 				|| this.postponedGroupsWithoutSuccess.contains(group)) {
 			return Verdict.BROKEN;
-		}
-		if (failsRepeatedly(group)) {
-			return Verdict.UNLUCKY;
 		}
 		return (fewSuccesses || group.highestPostponements() >= BlockedReasons.ATTEMPTS_NEEDING_ATTENTION)
 				? Verdict.POSTPONED : Verdict.NORMAL;
@@ -105,14 +96,7 @@ final class RetryVerdicts {
 		POSTPONED,
 
 		/**
-		 * A job fails repeatedly, although enough other jobs of its type succeed. This is
-		 * a warning.
-		 */
-		UNLUCKY,
-
-		/**
-		 * A job has failed many attempts, or too few jobs of the type succeed. This is an
-		 * error.
+		 * A job fails repeatedly, or too few jobs of the type succeed. This is an error.
 		 */
 		BROKEN
 

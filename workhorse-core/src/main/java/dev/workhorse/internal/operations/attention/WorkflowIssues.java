@@ -8,13 +8,14 @@ import dev.workhorse.internal.operations.query.OpenWorkflows;
 import dev.workhorse.internal.operations.query.OpenWorkflows.StuckWorkflows;
 import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.Issue;
+import dev.workhorse.operations.LingeringHandler;
 import dev.workhorse.operations.QueuePause;
 
 /**
  * Finds the workflows that are stuck. A workflow does not count as stuck if it only waits
  * for a postponed job, for an intentionally paused queue, or for a handler that still
- * runs after its attempt has ended. Those are not failures, and have warnings of their
- * own.
+ * runs after its attempt has ended without a timeout. Those are not failures, and have
+ * warnings of their own.
  */
 final class WorkflowIssues {
 
@@ -23,17 +24,24 @@ final class WorkflowIssues {
 
 	/**
 	 * Find the stuck workflows.
+	 * @param lingering the handlers that still run after their attempt has ended
 	 * @param retriesFail whether any retrying jobs are already reported as an error; if
-	 * not, workflows that only wait for a retry cause just a warning
+	 * not, workflows that only wait for an early retry cause just a warning
 	 */
-	static Excerpt<Issue> find(OpenWorkflows open, List<Issue> queueIssues, boolean retriesFail) {
+	static Excerpt<Issue> find(OpenWorkflows open, List<Issue> queueIssues, List<LingeringHandler> lingering,
+			boolean retriesFail) {
 		boolean allReadyServed = queueIssues.stream().allMatch((issue) -> issue.kind().equals("late"));
 		Set<String> outages = queueIssues.stream()
 			.filter(Issue::isError)
 			.flatMap((issue) -> issue.details(QueuePause.class).map(QueuePause::queue).stream())
 			.collect(Collectors.toSet());
+		Set<String> queuesWithTimedOutHandlers = lingering.stream()
+			.filter((handler) -> handler.cause().equals("timed-out"))
+			.map(LingeringHandler::queue)
+			.collect(Collectors.toSet());
 		StuckWorkflows stuck = open.findStuck(allReadyServed, (reason) -> switch (reason.kind()) {
-			case "postponed", "lingering-handler" -> true;
+			case "postponed" -> true;
+			case "lingering-handler" -> !queuesWithTimedOutHandlers.contains(reason.queue());
 			case "paused" -> !outages.contains(reason.queue());
 			default -> false;
 		});
