@@ -5,12 +5,15 @@ import java.io.StringWriter;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
@@ -18,8 +21,16 @@ import dev.workhorse.EnqueueRequest;
 import dev.workhorse.Queue;
 import dev.workhorse.conductor.EmitOptions;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.Subscription;
 import dev.workhorse.internal.key.KeySecretException;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.CancelOutcome;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.SearchHit;
+import dev.workhorse.operations.TimelineEntry;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.Kind;
@@ -35,11 +46,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Follows {@code docs/operating/backup.md}. Tables are moved with {@code COPY}, as
- * {@code pg_dump} moves them, so the test needs no client of the server's version.
+ * Follows {@code docs/operating/backup.md}, and the search after a failover in
+ * {@code failure-modes.md}. Tables are moved with {@code COPY}, as {@code pg_dump} moves
+ * them, so the test needs no client of the server's version.
  */
 @Tag(Kind.DOCS)
 class BackupDocsIntegrationTests {
+
+	private static final Audit AUDIT = new Audit("operator", "Ran after the backup");
+
+	private static final HandlerDefinition SHIP = HandlerDefinition.of("ship", String.class, (payload, job) -> null);
 
 	@AutoClose
 	private final CoreDatabase original = CoreDatabase.unused();
@@ -54,7 +70,7 @@ class BackupDocsIntegrationTests {
 		Map<String, String> dump = dump();
 		UUID lost = enqueue(this.original.queue(), "lost");
 		restore(dump);
-		this.restored.jobs().cancel(unwanted, new Audit("operator", "Ran after the backup"));
+		this.restored.jobs().cancel(unwanted, AUDIT);
 		Workhorse node = this.restored.builder()
 			.manual()
 			.handler(HandlerDefinition.of("ship", String.class, (payload, job) -> null))
@@ -65,6 +81,102 @@ class BackupDocsIntegrationTests {
 		node.stop(Duration.ZERO);
 		assertThat(enqueue(node.queue(), "kept")).isEqualTo(kept);
 		assertThat(enqueue(node.queue(), "lost")).isNotEqualTo(lost);
+	}
+
+	@Test
+	void searchFindsLostLeasesButNotAttemptsThatTheDatabaseHasLost() throws Exception {
+		UUID interrupted = enqueue(this.original.queue(), "interrupted");
+		UUID forgotten = enqueue(this.original.queue(), "forgotten");
+		restoreAsDuringTheRunOf(interrupted);
+		Instant outage = this.restored.clock().now();
+		assertThat(runAll(this.original, SHIP)).containsExactly(forgotten);
+		assertThat(runAll(this.restored, SHIP)).containsExactlyInAnyOrder(interrupted, forgotten);
+		Jobs jobs = this.restored.jobs();
+		assertThat(jobs.search(JobSearch.all().everFailed().activeFrom(outage), null, 10).hits())
+			.extracting(SearchHit::id)
+			.containsExactly(interrupted);
+		assertThat(jobs.timeline(interrupted)).extracting(TimelineEntry::kind).contains("lease-expired");
+		assertThat(jobs.timeline(forgotten)).extracting(TimelineEntry::kind)
+			.isEqualTo(this.original.jobs().timeline(forgotten).stream().map(TimelineEntry::kind).toList());
+	}
+
+	@Test
+	void jobThatIsRestoredAsRunningAndCancelledEndsWithoutRunning() throws Exception {
+		UUID job = enqueue(this.original.queue(), "running");
+		restoreAsDuringTheRunOf(job);
+		assertThat(this.restored.jobs().cancel(job, AUDIT)).isEqualTo(CancelOutcome.REQUESTED);
+		assertThat(runAll(this.restored, SHIP)).isEmpty();
+		assertThat(this.restored.jobs().find(job).orElseThrow().state()).isEqualTo(JobState.CANCELLED);
+	}
+
+	@Test
+	void onlyRestoredJobsAndJobsOfRestoredEventsKeepTheirIds() throws Exception {
+		HandlerDefinition[] handlers = { SHIP.subscribedTo(Subscription.to("paid")),
+				HandlerDefinition.of("order", String.class, (order, job) -> {
+					job.emit("paid", order);
+					return job.invokeChild("ship", "ship", order);
+				}) };
+		runAll(this.original, handlers);
+		UUID parent = this.original.queue().enqueue("order", "parcel");
+		this.original.conductor().emit("paid", "letter");
+		restore(dump());
+		List<UUID> lost = runAll(this.original, handlers);
+		UUID ofRestoredEvent = lost.stream()
+			.filter((job) -> this.original.payload(job).contains("letter"))
+			.findFirst()
+			.orElseThrow();
+		assertThat(runAll(this.restored, handlers)).hasSize(4)
+			.hasSameSizeAs(lost)
+			.filteredOn(lost::contains)
+			.containsExactlyInAnyOrder(parent, ofRestoredEvent);
+	}
+
+	@Test
+	void jobOfARestoredEventCanBeCancelledInAPausedQueue() throws Exception {
+		HandlerDefinition subscriber = SHIP.subscribedTo(Subscription.to("paid"));
+		runAll(this.original, subscriber);
+		this.original.conductor().emit("paid", "letter");
+		restore(dump());
+		Jobs jobs = this.restored.jobs();
+		jobs.pause("default", AUDIT);
+		assertThat(this.restored.count("job")).isZero();
+		assertThat(runAll(this.restored, subscriber)).isEmpty();
+		UUID job = jobs.list(JobFilter.all(), null, 1).items().get(0).id();
+		assertThat(jobs.cancel(job, AUDIT)).isEqualTo(CancelOutcome.CANCELLED);
+		jobs.resume("default");
+		assertThat(runAll(this.restored, subscriber)).isEmpty();
+	}
+
+	private void restoreAsDuringTheRunOf(UUID running) throws Exception {
+		Map<String, String> dump = new TreeMap<>();
+		Workhorse node = this.original.builder()
+			.manual()
+			.handler(HandlerDefinition.of("ship", String.class, (payload, job) -> {
+				dump.putAll(dump());
+				return null;
+			}))
+			.build();
+		node.start();
+		node.run(running);
+		node.stop(Duration.ZERO);
+		restore(dump);
+		this.restored.clock().advance(Duration.ofHours(2));
+	}
+
+	private static List<UUID> runAll(CoreDatabase database, HandlerDefinition... handlers) {
+		WorkhorseBuilder builder = database.builder().manual();
+		List.of(handlers).forEach(builder::handler);
+		Workhorse node = builder.build();
+		node.start();
+		try {
+			return Stream.generate(node::runNext)
+				.takeWhile(Optional::isPresent)
+				.map((run) -> run.get().jobId())
+				.toList();
+		}
+		finally {
+			node.stop(Duration.ZERO);
+		}
 	}
 
 	@ParameterizedTest

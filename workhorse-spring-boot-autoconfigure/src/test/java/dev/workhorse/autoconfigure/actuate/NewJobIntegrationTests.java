@@ -206,6 +206,15 @@ class NewJobIntegrationTests {
 	}
 
 	@Test
+	void copyOfACancelledJobRuns() {
+		UUID original = queue.enqueue("print", new Print(1, null, null),
+				EnqueueOptions.defaults().delay(Duration.ofDays(1)));
+		jobs.cancel(original, BOB);
+		JobDetails copy = await(start("print", "copyOf", original).job("created"), JobState.SUCCEEDED);
+		assertThat(copy.payload()).isEqualTo(await(original, JobState.CANCELLED).payload());
+	}
+
+	@Test
 	void requestIdCannotBeUsedForOtherContent() {
 		UUID job = start("invoice.capture", "payload", capture(this.invoice, "1")).job("created");
 		List<UUID> before = StartableShop.ids(jobs);
