@@ -61,6 +61,18 @@ class ReleasedSchemaIntegrationTests {
 		assertUpgraded(dump);
 	}
 
+	// Released nodes read this table with "select *". After a new column, PostgreSQL
+	// would refuse their prepared statements, once on each connection.
+	@Test
+	void preparedBulkActionsOfARunningNodeSurviveTheUpgrade() throws Exception {
+		restore(ReleasedDump.VERSION_5);
+		try (Connection oldNode = this.database.newConnection(); Statement statement = oldNode.createStatement()) {
+			statement.execute("prepare actions as select * from workhorse.bulk_action");
+			ReleasedDump.VERSION_5.builder(this.database.dataSource()).build().prepareSchema();
+			assertThat(statement.execute("execute actions")).isTrue();
+		}
+	}
+
 	@ParameterizedTest
 	@EnumSource(names = { "VERSION_0", "VERSION_1" })
 	void killDuringTheUpgradeLosesNothing(ReleasedDump dump) throws Exception {
