@@ -260,20 +260,22 @@ class WhatFailedIntegrationTests {
 	}
 
 	@Test
-	void strictBreakerThatTwoTypesOpenedRemembersTheTypeOfAProbeThatFailsPermanently() {
+	void strictBreakerThatTwoTypesOpenedProbesAgainAtOnceAfterAPermanentFailure() {
 		handle((payload, job) -> {
-			int status = callProvider();
-			if (job.attempt() > 1) {
-				throw new PermanentFailureException("no such address");
+			if (this.down) {
+				return callProvider();
 			}
-			return status;
+			throw new PermanentFailureException("no such address");
 		});
 		openWithAnotherType();
 		this.down = false;
-		pass(6);
+		// The failed job's retry is now due, and first in line.
+		database.clock().advance(Duration.ofMinutes(1));
+		enqueue("rare", 1, 1);
+		pass(1);
 		assertThat(ended("work", "failed")).isOne();
-		enqueue("work", 1, 1);
-		recover();
+		assertThat(ended("rare", "succeeded")).isOne();
+		assertThat(database.jobs().pauses()).isEmpty();
 	}
 
 	@Test
