@@ -169,11 +169,13 @@ class StoresIntegrationTests {
 	}
 
 	@Test
-	void healthTotalsAndGaugesCoverAllStores() {
+	void healthTotalsAndGaugesCoverAllStores() throws Exception {
+		// Check the warnings before the wait. They never change, but other health details
+		// do, and the wait would take those changes for progress.
+		assertThat(get("health/workhorse")).doesNotContain("propertyWarnings");
 		MeterRegistry meters = context.getBean(MeterRegistry.class);
 		Polling.await("the counts").ignoreException(MeterNotFoundException.class).untilAsserted(() -> {
-			assertThat(get("health/workhorse")).contains("\"UP\"", "\"stores\":3", "\"failingStores\":{\"broken\"")
-				.doesNotContain("propertyWarnings");
+			assertThat(get("health/workhorse")).contains("\"UP\"", "\"stores\":3", "\"failingStores\":{\"broken\"");
 			assertThat(get("workhorse")).containsPattern("totals.*\"scheduled\":\\{\"count\":3");
 			assertThat(meters.get("workhorse.jobs").tags("store", "globex", "state", "scheduled").gauge().value())
 				.isEqualTo(2);
@@ -224,7 +226,9 @@ class StoresIntegrationTests {
 	}
 
 	private static HttpRequest.Builder request(String path) {
-		return HttpRequest.newBuilder(URI.create(address(path))).header("Accept", "application/json");
+		return HttpRequest.newBuilder(URI.create(address(path)))
+			.header("Accept", "application/json")
+			.timeout(Polling.TIMEOUT);
 	}
 
 	private static String get(String path) throws Exception {
