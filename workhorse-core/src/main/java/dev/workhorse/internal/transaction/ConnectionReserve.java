@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 public interface ConnectionReserve {
 
 	/**
-	 * Take a spare connection if all connections of the application's pool are in use.
+	 * Take a spare connection if all connections of the application's pool stay in use.
+	 * Finding that out can take a second.
 	 * @return the connection, or {@code null} if the caller must use the application's
 	 * pool
 	 */

@@ -2,8 +2,10 @@ package dev.workhorse.autoconfigure.internal.connection;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 import javax.sql.DataSource;
 
@@ -11,6 +13,7 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
 import com.zaxxer.hikari.util.Credentials;
+import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.internal.transaction.ConnectionReserve;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,9 +25,10 @@ import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 
 /**
  * A small copy of the application's pool, which supplies connections for operator
- * requests, such as job searches, only while that pool is exhausted. The worker's pool
- * cannot serve this purpose: a slow search would delay heartbeats and the storing of job
- * results, and its planner settings do not suit searches.
+ * requests, such as job searches, only while that pool stays exhausted. A pool that is
+ * merely busy gets no further connections, because the database may have no room for
+ * them. The worker's pool cannot serve this purpose: a slow search would delay heartbeats
+ * and the storing of job results, and its planner settings do not suit searches.
  */
 final class ReservePool extends HikariDataSource implements ConnectionReserve {
 
@@ -42,13 +46,24 @@ final class ReservePool extends HikariDataSource implements ConnectionReserve {
 	 */
 	private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
+	/**
+	 * How long the application's pool must fail to supply a connection before the reserve
+	 * is used.
+	 */
+	private static final Duration PATIENCE = Duration.ofSeconds(1);
+
 	private static final Set<Class<?>> PASS_THROUGH_PROXY_TYPES = Set.of(LazyConnectionDataSourceProxy.class,
 			TransactionAwareDataSourceProxy.class);
 
 	private final HikariDataSource applicationPool;
 
-	private ReservePool(HikariDataSource application) {
+	private final Duration patience;
+
+	private @Nullable PoolCheck latestCheck;
+
+	private ReservePool(HikariDataSource application, Duration patience) {
 		this.applicationPool = application;
+		this.patience = patience;
 	}
 
 	/**
@@ -57,8 +72,12 @@ final class ReservePool extends HikariDataSource implements ConnectionReserve {
 	 * tenant or a role on each connection, and a copy of the pool would bypass that.
 	 */
 	static @Nullable ReservePool of(@Nullable DataSource application) {
+		return of(application, PATIENCE);
+	}
+
+	static @Nullable ReservePool of(@Nullable DataSource application, Duration patience) {
 		if (application instanceof DelegatingDataSource proxy && PASS_THROUGH_PROXY_TYPES.contains(proxy.getClass())) {
-			return of(proxy.getTargetDataSource());
+			return of(proxy.getTargetDataSource(), patience);
 		}
 		if (!(application instanceof HikariDataSource pool) || pool.getClass() != HikariDataSource.class) {
 			return null;
@@ -67,7 +86,7 @@ final class ReservePool extends HikariDataSource implements ConnectionReserve {
 		config.setMaximumPoolSize(MAX_CONNECTIONS);
 		config.setMinimumIdle(0);
 		config.setIdleTimeout(IDLE_TIMEOUT.toMillis());
-		ReservePool reserve = new ReservePool(pool);
+		ReservePool reserve = new ReservePool(pool, patience);
 		config.copyStateTo(reserve);
 		return reserve;
 	}
@@ -80,8 +99,7 @@ final class ReservePool extends HikariDataSource implements ConnectionReserve {
 
 	@Override
 	public @Nullable Connection takeIfExhausted() {
-		HikariPoolMXBean pool = this.applicationPool.getHikariPoolMXBean();
-		if (pool == null || pool.getActiveConnections() < this.applicationPool.getMaximumPoolSize()) {
+		if (!isApplicationPoolFull() || !runningCheck().outlastsItsDeadline()) {
 			return null;
 		}
 		try {
@@ -93,6 +111,70 @@ final class ReservePool extends HikariDataSource implements ConnectionReserve {
 			logger.debug("Could not take a connection from the reserve", ex);
 			return null;
 		}
+	}
+
+	private boolean isApplicationPoolFull() {
+		HikariPoolMXBean pool = this.applicationPool.getHikariPoolMXBean();
+		return pool != null && pool.getActiveConnections() >= this.applicationPool.getMaximumPoolSize();
+	}
+
+	// All callers share one check, so only the first of them wait for its deadline.
+	private synchronized PoolCheck runningCheck() {
+		if (this.latestCheck == null || !this.latestCheck.thread().isAlive()) {
+			this.latestCheck = new PoolCheck(SharedThreads.newThread("pool-check", this::awaitFreeConnection),
+					System.nanoTime() + this.patience.toNanos());
+			this.latestCheck.thread().start();
+		}
+		return this.latestCheck;
+	}
+
+	// A busy pool is full at every look, too, because it hands each returned connection
+	// straight to a waiting thread. Only waiting in line shows whether the line moves.
+	private void awaitFreeConnection() {
+		while (isApplicationPoolFull()) {
+			try {
+				this.applicationPool.getConnection().close();
+				return;
+			}
+			catch (SQLTransientConnectionException ex) {
+				// The pool's own timeout has passed, so wait in line again.
+			}
+			catch (SQLException ex) {
+				logger.debug("Stopped waiting for the application's pool", ex);
+				return;
+			}
+		}
+	}
+
+	@Override
+	public void close() {
+		synchronized (this) {
+			if (this.latestCheck != null) {
+				this.latestCheck.thread().interrupt();
+			}
+		}
+		super.close();
+	}
+
+	/**
+	 * A check whether the application's pool still supplies connections.
+	 *
+	 * @param thread runs until the pool has supplied a connection
+	 * @param deadline when the pool counts as exhausted, in {@link System#nanoTime()}
+	 */
+	private record PoolCheck(Thread thread, long deadline) {
+
+		boolean outlastsItsDeadline() {
+			try {
+				TimeUnit.NANOSECONDS.timedJoin(this.thread, this.deadline - System.nanoTime());
+				return this.thread.isAlive();
+			}
+			catch (InterruptedException ex) {
+				Thread.currentThread().interrupt();
+				return false;
+			}
+		}
+
 	}
 
 }

@@ -18,6 +18,9 @@ const READ_TIMEOUT = 45_000;
 /** An action goes on when the page stops waiting, so it gets more time. */
 const ACTION_TIMEOUT = 300_000;
 
+const SERVER_ERROR = 'Its log says why. It may have no database, or no free connection in its pool. '
+  + 'If handlers hold the pool, use another node, or restart this one. An action may have taken effect, so check that before you repeat it.';
+
 const SIGNED_OUT = 'You are signed out. Reload the page to sign in.';
 
 /**
@@ -120,6 +123,6 @@ async function reason(response) {
     return 'There is nothing here. It may have been removed.';
   }
   const body = await response.json().catch(() => ({}));
-  const hint = response.status === 500 ? ' Its log says why. It may have no database, or no free connection in its pool.' : '';
+  const hint = response.status === 500 ? ` ${SERVER_ERROR}` : '';
   return body.reason ?? body.message ?? `The application answered with status ${response.status}.${hint}`;
 }

@@ -22,16 +22,6 @@ import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException
  */
 public record Refusal(int status, String error, String message) {
 
-	/** The response if the node cannot connect to the job database. */
-	public static final Refusal NO_CONNECTION = new Refusal(503, "Service Unavailable",
-			"This node got no database connection. If the database is up, all connections of the node's pool are "
-					+ "probably in use, as by handlers that hang. Use another node, or restart this one.");
-
-	/** The response if the connection to the job database breaks during a request. */
-	public static final Refusal LOST_CONNECTION = new Refusal(503, "Service Unavailable",
-			"This node lost its database connection during the request. Try again when the database is back. "
-					+ "An action may have taken effect, so check that before you repeat it.");
-
 	private static final ObjectMapper mapper = JsonMapper.builder().build();
 
 	public static Refusal badRequest(InvalidEndpointRequestException ex) {
