@@ -1,0 +1,82 @@
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.commons.ClassRemapper;
+import org.objectweb.asm.commons.Remapper;
+
+/**
+ * Copies the compiled tests of a release, and replaces the internal names that have
+ * changed since. Without that, one renamed method in a shared fixture can end hundreds of
+ * tests before they have checked anything.
+ * <p>
+ * The arguments are the list of names, the directory of the original classes, and the
+ * directory to write to. A line of the list is {@code old.Class new.Class} or
+ * {@code old.Class#oldMember newMember}, without the prefix {@code dev.workhorse}. For a
+ * member, name the class through which the test uses it.
+ */
+public final class Relink extends Remapper {
+
+	private final Map<String, String> newNames = new HashMap<>();
+
+	private Relink(List<String> lines) {
+		for (String line : lines) {
+			if (!line.startsWith("#")) {
+				String[] names = line.split(" ");
+				this.newNames.put(binaryName(names[0]), (line.contains("#")) ? names[1] : binaryName(names[1]));
+			}
+		}
+	}
+
+	public static void main(String[] args) throws IOException {
+		Relink relink = new Relink(Files.readAllLines(Path.of(args[0])));
+		Path originals = Path.of(args[1]);
+		try (Stream<Path> files = Files.walk(originals)) {
+			for (Path file : files.filter((each) -> each.toString().endsWith(".class")).toList()) {
+				Files.write(Path.of(args[2]).resolve(originals.relativize(file)),
+						relink.rewrite(Files.readAllBytes(file)));
+			}
+		}
+	}
+
+	private static String binaryName(String name) {
+		return "dev/workhorse/" + name.replace('.', '/');
+	}
+
+	private byte[] rewrite(byte[] original) {
+		ClassWriter writer = new ClassWriter(0);
+		new ClassReader(original).accept(new ClassRemapper(writer, this), 0);
+		return writer.toByteArray();
+	}
+
+	@Override
+	public String map(String type) {
+		return this.newNames.getOrDefault(type, type);
+	}
+
+	@Override
+	public String mapMethodName(String owner, String name, String descriptor) {
+		return this.newNames.getOrDefault(owner + "#" + name, name);
+	}
+
+	@Override
+	public String mapFieldName(String owner, String name, String descriptor) {
+		return mapMethodName(owner, name, descriptor);
+	}
+
+	/**
+	 * Rename the method of a functional interface where a lambda implements it.
+	 */
+	@Override
+	public String mapInvokeDynamicMethodName(String name, String descriptor) {
+		return mapMethodName(Type.getReturnType(descriptor).getInternalName(), name, descriptor);
+	}
+
+}
