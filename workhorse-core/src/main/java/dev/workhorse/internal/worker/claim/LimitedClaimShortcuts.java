@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Claims jobs for free handler threads from a queue with limits, and avoids the costly
@@ -82,20 +83,30 @@ final class LimitedClaimShortcuts {
 		if (!this.limitedClaims.allowsShortcuts()) {
 			return Optional.empty();
 		}
-		Set<String> freedKeys = this.limitedClaims.takeFreedKeys();
-		Set<String> keysToCheck = (onlyFreedKeysCanStart) ? freedKeys : Set.of();
-		Optional<SlotClaim> claim = (announced) ? Optional.empty()
-				: this.emptyQueueCheckBackOff.attempt(() -> claimNothingUnlessReady(request.queue(), keysToCheck));
+		Optional<SlotClaim> claim = (announced) ? Optional.empty() : attempt(this.emptyQueueCheckBackOff,
+				(freedKeys) -> claimNothingUnlessReady(request.queue(), freedKeys, onlyFreedKeysCanStart));
 		if (claim.isEmpty() && this.settings.limitsOnlyConcurrencyPerKey()) {
-			claim = this.fewJobsClaimBackOff.attempt(() -> claimFewJobs(request));
+			claim = attempt(this.fewJobsClaimBackOff, (freedKeys) -> claimFewJobs(request));
 		}
-		if (claim.isEmpty()) {
-			freedKeys.forEach(this.limitedClaims::onKeyFreed);
-		}
-		else if (tookAllStartableJobs(claim.get(), request)) {
+		if (claim.isPresent() && tookAllStartableJobs(claim.get(), request)) {
 			this.typesWithoutStartableJob = request.types();
 		}
 		return claim;
+	}
+
+	/**
+	 * Try a shortcut unless it is suspended. It receives the concurrency keys whose jobs
+	 * have just ended. If it fails, the next statement gets those keys instead.
+	 */
+	private Optional<SlotClaim> attempt(ShortcutBackOff backOff, Function<Set<String>, Optional<SlotClaim>> shortcut) {
+		return backOff.attempt(() -> {
+			Set<String> freedKeys = this.limitedClaims.takeFreedKeys();
+			Optional<SlotClaim> claim = shortcut.apply(freedKeys);
+			if (claim.isEmpty()) {
+				freedKeys.forEach(this.limitedClaims::onKeyFreed);
+			}
+			return claim;
+		});
 	}
 
 	private static boolean tookAllStartableJobs(SlotClaim claim, ClaimRequest request) {
@@ -104,15 +115,19 @@ final class LimitedClaimShortcuts {
 
 	/**
 	 * Run the pre-check.
-	 * @param keys the concurrency keys whose ready jobs need a claim; if empty, every
-	 * ready job does
 	 * @return empty if a claim is needed
 	 */
-	private Optional<SlotClaim> claimNothingUnlessReady(String queue, Set<String> keys) {
-		List<Optional<String>> ready = this.claims.findKeysOfReadyJobs(queue);
-		boolean needsClaim = (keys.isEmpty()) ? !ready.isEmpty()
-				: ready.size() > MAX_FEW_JOBS || ready.stream().flatMap(Optional::stream).anyMatch(keys::contains);
-		return (needsClaim) ? Optional.empty() : Optional.of(SlotClaim.NOTHING);
+	private Optional<SlotClaim> claimNothingUnlessReady(String queue, Set<String> freedKeys,
+			boolean onlyFreedKeysCanStart) {
+		List<Optional<String>> readyKeys = this.claims.findKeysOfReadyJobs(queue);
+		boolean causedByEndOfJob = !freedKeys.isEmpty();
+		boolean sawAllReadyJobs = readyKeys.size() <= MAX_FEW_JOBS;
+		boolean onlyOtherKeysAreReady = sawAllReadyJobs
+				&& readyKeys.stream().flatMap(Optional::stream).noneMatch(freedKeys::contains);
+		if (readyKeys.isEmpty() || (causedByEndOfJob && onlyFreedKeysCanStart && onlyOtherKeysAreReady)) {
+			return Optional.of(SlotClaim.NOTHING);
+		}
+		return Optional.empty();
 	}
 
 	private Optional<SlotClaim> claimFewJobs(ClaimRequest request) {
