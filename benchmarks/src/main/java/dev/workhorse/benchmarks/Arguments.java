@@ -27,7 +27,7 @@ record Arguments(List<String> only, int warmUp, int rounds, Duration each, doubl
 
 	static Arguments parse(String... args) {
 		List<String> only = new ArrayList<>();
-		int warmUp = 10;
+		int warmUp = 30;
 		int rounds = 5;
 		Duration each = Duration.ofSeconds(2);
 		double scale = 1;
