@@ -187,6 +187,32 @@ class InterceptorIntegrationTests {
 	}
 
 	@Test
+	void interceptorCanReportEachExceptionOfAHandlerButNoWait() {
+		BlockingQueue<String> reported = new LinkedBlockingQueue<>();
+		Workhorse node = this.nodes.start((builder) -> builder.interceptor(new WorkhorseInterceptor() {
+
+			@Override
+			public <T> T aroundAttempt(JobContext job, Map<String, String> traceContext, Callable<T> proceed)
+					throws Exception {
+				try {
+					return proceed.call();
+				}
+				catch (Exception ex) {
+					reported.add(job.jobId() + " " + job.attempt() + " " + ex.getMessage());
+					throw ex;
+				}
+			}
+
+		}).handler(HandlerDefinition.of("failing", String.class, (payload, job) -> {
+			job.sleep("pause", Duration.ofMillis(50));
+			throw new PermanentFailureException("declined");
+		})));
+		UUID id = node.queue().enqueue("failing", null);
+		this.nodes.await(id, JobState.FAILED);
+		assertThat(reported).containsExactly(id + " 1 declined");
+	}
+
+	@Test
 	void handlerLogsWithTheNamesOfItsAttemptAndLeavesNothingBehind() throws Exception {
 		BlockingQueue<Map<String, String>> logged = new LinkedBlockingQueue<>();
 		Workhorse node = this.nodes
