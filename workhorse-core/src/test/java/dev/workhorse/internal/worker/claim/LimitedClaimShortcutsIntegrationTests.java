@@ -7,12 +7,14 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.worker.AbstractPartsTests;
 import dev.workhorse.internal.worker.claim.QueueSettings.Limits;
 import dev.workhorse.internal.worker.claim.QueueSettings.Rate;
 import dev.workhorse.internal.worker.scan.OldSnapshot;
 import dev.workhorse.testsupport.StatementCounter;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +53,16 @@ class LimitedClaimShortcutsIntegrationTests extends AbstractPartsTests {
 		this.snapshot.updateDatabaseTime(NOW);
 	}
 
+	@BeforeEach
+	void freezeNodeClock() {
+		NodeClock.freeze();
+	}
+
+	@AfterEach
+	void thawNodeClock() {
+		NodeClock.thaw();
+	}
+
 	@Test
 	void claimAfterTheEndOfAJobOnlyChecksAnEmptyQueue() {
 		start(WITH_TOTAL);
@@ -67,12 +79,55 @@ class LimitedClaimShortcutsIntegrationTests extends AbstractPartsTests {
 		start(ONE_PER_KEY);
 		keyed("b");
 		job("concurrency_key = null");
-		for (String key : List.of("a", "c")) {
-			this.claimer.onKeyFreed(key);
-			assertThat(claim()).isEqualTo(SlotClaim.NOTHING);
-		}
+		assertThat(claimAfterEndOf("a").jobs()).isEmpty();
+		assertThat(claimAfterEndOf("c").jobs()).isEmpty();
 		assertThat(sent()).containsExactly(PRE_CHECK, PRE_CHECK);
 		assertThat(claim().jobs()).as("a claim with another cause").hasSize(2);
+	}
+
+	@Test
+	void jobThatNoNodeWasNotifiedOfStartsSoonAfterTheEndOfAnotherJob() {
+		start(ONE_PER_KEY.inOrder());
+		UUID unannounced = keyed("b");
+		Duration wait = claimAfterEndOf("a").untilNext();
+		assertThat(wait).isPositive().isLessThanOrEqualTo(Duration.ofMillis(100));
+		NodeClock.advance(wait);
+		assertThat(ids(claim().jobs())).containsExactly(unannounced);
+	}
+
+	@Test
+	void jobsThatKeepEndingDoNotPostponeAJobOfAnotherKey() {
+		start(ONE_PER_KEY);
+		UUID unannounced = keyed("b");
+		assertThat(claimAfterEndOf("a").jobs()).isEmpty();
+		NodeClock.advance(Duration.ofMillis(60));
+		assertThat(claimAfterEndOf("c").untilNext()).isBetween(Duration.ofMillis(39), Duration.ofMillis(40));
+		NodeClock.advance(Duration.ofMillis(40));
+		assertThat(ids(claimAfterEndOf("d").jobs())).containsExactly(unannounced);
+	}
+
+	@Test
+	void laterJobsAreLeftToOtherNodesAgainOnceTheQueueWasEmpty() {
+		start(ONE_PER_KEY);
+		keyed("b");
+		claimAfterEndOf("a");
+		execute("delete from workhorse.job_run");
+		assertThat(claimAfterEndOf("a")).isEqualTo(SlotClaim.NOTHING);
+		NodeClock.advance(MINUTE);
+		keyed("b");
+		assertThat(claimAfterEndOf("a").jobs()).isEmpty();
+	}
+
+	@Test
+	void shortcutThatFailsPassesTheFreedKeysOn() {
+		LimitedClaims general = new LimitedClaims(countedClaims(), ONE_PER_KEY,
+				new ClaimScanState(this.handlers.keySet(), this.snapshot));
+		LimitedClaimShortcuts shortcuts = new LimitedClaimShortcuts(countedClaims(), ONE_PER_KEY, general);
+		jobs(SLOTS + 1, "concurrency_key = job_id");
+		general.onKeyFreed("a");
+		// The general claim fills all slots, so it keeps the freed key for the next claim
+		assertThat(shortcuts.claim(request("work")).jobs()).hasSize(SLOTS);
+		assertThat(general.takeFreedKeys()).containsExactly("a");
 	}
 
 	@ParameterizedTest
@@ -306,6 +361,11 @@ class LimitedClaimShortcutsIntegrationTests extends AbstractPartsTests {
 
 	private SlotClaim claim() {
 		return this.claimer.claimForFreeSlots(SLOTS);
+	}
+
+	private SlotClaim claimAfterEndOf(String key) {
+		this.claimer.onKeyFreed(key);
+		return claim();
 	}
 
 	private String keyOfNextJob() {
