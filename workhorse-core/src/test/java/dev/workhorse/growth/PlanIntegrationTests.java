@@ -69,7 +69,7 @@ class PlanIntegrationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "claim-jobs.sql, job_run_ready_idx", "claim-from-start.sql, job_run_ready_idx",
-			"claim-within-limits.sql, job_run_ready_idx", "find-ready-keys.sql, job_run_ready_idx",
+			"claim-within-limits.sql, job_run_ready_idx", "find-ready-job.sql, job_run_ready_idx",
 			"record-results.sql, job_run_pk", "suspend-attempts.sql, job_run_pk", "renew-leases.sql, job_run_pk",
 			"find-endings.sql, job_run_pk", "promote-jobs.sql, job_run_scheduled_idx",
 			"promote-jobs.sql, job_run_ready_idx", "promote-jobs.sql, job_run_running_idx",

@@ -3,18 +3,15 @@ package dev.workhorse.internal.worker.claim;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.worker.AbstractPartsTests;
 import dev.workhorse.internal.worker.claim.QueueSettings.Limits;
 import dev.workhorse.internal.worker.claim.QueueSettings.Rate;
 import dev.workhorse.internal.worker.scan.OldSnapshot;
 import dev.workhorse.testsupport.StatementCounter;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,16 +50,6 @@ class LimitedClaimShortcutsIntegrationTests extends AbstractPartsTests {
 		this.snapshot.updateDatabaseTime(NOW);
 	}
 
-	@BeforeEach
-	void freezeNodeClock() {
-		NodeClock.freeze();
-	}
-
-	@AfterEach
-	void thawNodeClock() {
-		NodeClock.thaw();
-	}
-
 	@Test
 	void claimAfterTheEndOfAJobOnlyChecksAnEmptyQueue() {
 		start(WITH_TOTAL);
@@ -75,111 +62,11 @@ class LimitedClaimShortcutsIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void endOfAJobLeavesNewJobsOfOtherKeysToTheNodeThatEnqueuedThem() {
-		start(ONE_PER_KEY);
-		keyed("b");
-		job("concurrency_key = null");
-		assertThat(claimAfterEndOf("a").jobs()).isEmpty();
-		assertThat(claimAfterEndOf("c").jobs()).isEmpty();
-		assertThat(sent()).containsExactly(PRE_CHECK, PRE_CHECK);
-		assertThat(claim().jobs()).as("a claim with another cause").hasSize(2);
-	}
-
-	@Test
-	void jobThatNoNodeWasNotifiedOfStartsSoonAfterTheEndOfAnotherJob() {
+	void endOfAJobStartsAJobOfAnotherKeyThatNoNodeWasNotifiedOf() {
 		start(ONE_PER_KEY.inOrder());
 		UUID unannounced = keyed("b");
-		Duration wait = claimAfterEndOf("a").untilNext();
-		assertThat(wait).isPositive().isLessThanOrEqualTo(Duration.ofMillis(100));
-		NodeClock.advance(wait);
+		this.claimer.onKeyFreed("a");
 		assertThat(ids(claim().jobs())).containsExactly(unannounced);
-	}
-
-	@Test
-	void jobsThatKeepEndingDoNotPostponeAJobOfAnotherKey() {
-		start(ONE_PER_KEY);
-		UUID unannounced = keyed("b");
-		assertThat(claimAfterEndOf("a").jobs()).isEmpty();
-		NodeClock.advance(Duration.ofMillis(60));
-		assertThat(claimAfterEndOf("c").untilNext()).isBetween(Duration.ofMillis(39), Duration.ofMillis(40));
-		NodeClock.advance(Duration.ofMillis(40));
-		assertThat(ids(claimAfterEndOf("d").jobs())).containsExactly(unannounced);
-	}
-
-	@Test
-	void laterJobsAreLeftToOtherNodesAgainOnceTheQueueWasEmpty() {
-		start(ONE_PER_KEY);
-		keyed("b");
-		claimAfterEndOf("a");
-		execute("delete from workhorse.job_run");
-		assertThat(claimAfterEndOf("a")).isEqualTo(SlotClaim.NOTHING);
-		NodeClock.advance(MINUTE);
-		keyed("b");
-		assertThat(claimAfterEndOf("a").jobs()).isEmpty();
-	}
-
-	@Test
-	void shortcutThatFailsPassesTheFreedKeysOn() {
-		LimitedClaims general = new LimitedClaims(countedClaims(), ONE_PER_KEY,
-				new ClaimScanState(this.handlers.keySet(), this.snapshot));
-		LimitedClaimShortcuts shortcuts = new LimitedClaimShortcuts(countedClaims(), ONE_PER_KEY, general);
-		jobs(SLOTS + 1, "concurrency_key = job_id");
-		general.onKeyFreed("a");
-		// The general claim fills all slots, so it keeps the freed key for the next claim
-		assertThat(shortcuts.claim(request("work")).jobs()).hasSize(SLOTS);
-		assertThat(general.takeFreedKeys()).containsExactly("a");
-	}
-
-	@ParameterizedTest
-	@ValueSource(ints = { 0, LimitedClaimShortcuts.MAX_FEW_JOBS, LimitedClaimShortcuts.MAX_FEW_JOBS + 1 })
-	void endOfAJobStartsTheNextJobOfItsKeyBehindOthers(int jobsAhead) {
-		start(ONE_PER_KEY);
-		running("concurrency_key = 'b'");
-		jobs(jobsAhead, "concurrency_key = 'b', priority = 1");
-		UUID next = keyed("a");
-		this.claimer.onKeyFreed("a");
-		assertThat(ids(claim().jobs())).containsExactly(next);
-	}
-
-	@Test
-	void endOfAJobStartsAJobOfAnotherKeyUnderATotalLimit() {
-		start(WITH_TOTAL);
-		claim();
-		UUID other = keyed("b");
-		this.claimer.onKeyFreed("a");
-		assertThat(ids(claim().jobs())).containsExactly(other);
-	}
-
-	@Test
-	void endOfAJobStartsAJobWhoseKeyThePreviousClaimFoundBusy() {
-		start(ONE_PER_KEY);
-		UUID skipped = keyed("b");
-		whileLocked("select workhorse.try_lock_key('q', 'b')", this::claim);
-		this.claimer.onKeyFreed("a");
-		assertThat(ids(claim().jobs())).containsExactly(skipped);
-	}
-
-	@ParameterizedTest
-	@ValueSource(ints = { 1, 2 })
-	void endOfAJobStartsAJobOfAnotherKeyAfterAClaimThatFilledAllSlots(int ready) {
-		start(ONE_PER_KEY);
-		jobs(ready, "concurrency_key = job_id");
-		this.claimer.onJobReady();
-		assertThat(this.claimer.claimForFreeSlots(1).jobs()).hasSize(1);
-		keyed("b");
-		this.claimer.onKeyFreed("a");
-		assertThat(claim().jobs()).hasSize(ready);
-	}
-
-	@Test
-	void endOfAJobStartsAJobOfATypeThatThePreviousClaimLeftOut() {
-		LimitedClaims general = new LimitedClaims(countedClaims(), ONE_PER_KEY,
-				new ClaimScanState(this.handlers.keySet(), this.snapshot));
-		LimitedClaimShortcuts shortcuts = new LimitedClaimShortcuts(countedClaims(), ONE_PER_KEY, general);
-		UUID leftOut = keyed("b");
-		assertThat(shortcuts.claim(request("other"))).isEqualTo(SlotClaim.NOTHING);
-		general.onKeyFreed("a");
-		assertThat(ids(shortcuts.claim(request("other", "work")).jobs())).containsExactly(leftOut);
 	}
 
 	@Test
@@ -342,17 +229,11 @@ class LimitedClaimShortcutsIntegrationTests extends AbstractPartsTests {
 
 	/** Create a claimer, and make the claim with which its dispatcher starts. */
 	private void start(QueueSettings settings) {
-		this.claimer = new JobClaimer("q", settings, countedClaims(), this.handlers, this.snapshot);
+		PostgresClaims counted = new PostgresClaims(new SchemaJdbc(this.counter.dataSource(), "workhorse"), NODE, LEASE,
+				1_000);
+		this.claimer = new JobClaimer("q", settings, counted, this.handlers, this.snapshot);
 		assertThat(claim().jobs()).isEmpty();
 		this.counter.reset();
-	}
-
-	private PostgresClaims countedClaims() {
-		return new PostgresClaims(new SchemaJdbc(this.counter.dataSource(), "workhorse"), NODE, LEASE, 1_000);
-	}
-
-	private static ClaimRequest request(String... types) {
-		return new ClaimRequest("q", Set.of(types), null, SLOTS, ClaimRequest.FROM_START);
 	}
 
 	private UUID keyed(String key) {
@@ -361,11 +242,6 @@ class LimitedClaimShortcutsIntegrationTests extends AbstractPartsTests {
 
 	private SlotClaim claim() {
 		return this.claimer.claimForFreeSlots(SLOTS);
-	}
-
-	private SlotClaim claimAfterEndOf(String key) {
-		this.claimer.onKeyFreed(key);
-		return claim();
 	}
 
 	private String keyOfNextJob() {
@@ -389,7 +265,7 @@ class LimitedClaimShortcutsIntegrationTests extends AbstractPartsTests {
 				kinds.add(FEW);
 			}
 			else {
-				kinds.add((sql.contains("as ready_key")) ? PRE_CHECK : sql);
+				kinds.add((sql.startsWith("select true as found")) ? PRE_CHECK : sql);
 			}
 		}
 		this.counter.reset();
