@@ -14,6 +14,7 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
@@ -23,9 +24,11 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
 
 /**
- * A test of an application that has no database.
+ * A test of an application that has no database. Its context is closed afterwards,
+ * because its node would log the missing database into the output of later tests.
  */
 @ExtendWith(SpringExtension.class)
+@DirtiesContext
 @TestPropertySource(properties = { "workhorse.schema.mode=none", "workhorse.worker.enabled=false",
 		"spring.datasource.url=jdbc:postgresql://localhost:1/none", "workhorse.metrics.interval=0" })
 class MockedQueueTests {
