@@ -67,12 +67,16 @@ class RecurringHandlerIntegrationTests {
 			return null;
 		});
 		Workhorse node = this.nodes.start((builder) -> builder.handler(handler).pollInterval(Duration.ofSeconds(1)));
-		this.nodes.start((builder) -> builder.handler(handler).pollInterval(Duration.ofSeconds(1)));
+		Workhorse other = this.nodes.start((builder) -> builder.handler(handler).pollInterval(Duration.ofSeconds(1)));
 		node.recurringJobs().put("every second", "tick", "tock", Recurrence.every(Duration.ofSeconds(1)));
 		for (int second = 1; second <= 5; second++) {
 			int runs = second;
 			this.nodes.pass(Duration.ofSeconds(1));
 			Polling.await("run " + runs).until(() -> ran.size() == runs && database.count("job_run") == 0);
+			// A statement that began during this run still sees it as running. If that
+			// statement then read the moved clock, it would skip the next run.
+			Loops.of(node).step(RecurringDispatcher.class);
+			Loops.of(other).step(RecurringDispatcher.class);
 		}
 		node.recurringJobs().remove("every second");
 		for (int i = 1; i < ran.size(); i++) {
