@@ -1,6 +1,7 @@
 package dev.workhorse.internal.citus;
 
 import org.junit.platform.suite.api.SelectClasses;
+import org.junit.platform.suite.api.SelectMethod;
 import org.junit.platform.suite.api.Suite;
 
 /**
@@ -12,11 +13,19 @@ import org.junit.platform.suite.api.Suite;
 		"dev.workhorse.conductor.DedupeContractIntegrationTests",
 		"dev.workhorse.conductor.LatestContractIntegrationTests", "dev.workhorse.FollowUpContractIntegrationTests",
 		"dev.workhorse.DebounceIntegrationTests", "dev.workhorse.ThrottleIntegrationTests",
-		"dev.workhorse.conductor.SlotsIntegrationTests",
+		"dev.workhorse.WhileUnfinishedIntegrationTests", "dev.workhorse.conductor.SlotsIntegrationTests",
 		"dev.workhorse.internal.worker.claim.StoredOrderIntegrationTests",
 		"dev.workhorse.internal.link.DependenciesIntegrationTests",
 		"dev.workhorse.internal.link.OpenPrerequisiteIntegrationTests",
 		"dev.workhorse.internal.operations.bulk.ErasureReachIntegrationTests" })
+@SelectMethod(typeName = "dev.workhorse.internal.worker.claim.ClaimFewJobsIntegrationTests",
+		name = "takesTheSameJobsAsTheGeneralClaim")
+@SelectMethod(typeName = "dev.workhorse.internal.operations.attention.AbortsIntegrationTests",
+		name = "abortRollsBackATransactionAndFreesItsLocks")
+@SelectMethod(typeName = "dev.workhorse.internal.operations.attention.AbortsIntegrationTests",
+		name = "releaseGivesThePoolItsConnectionsBack")
+@SelectMethod(typeName = "dev.workhorse.internal.operations.attention.IntendedWaitsIntegrationTests",
+		name = "backlogOfAKeyIsLateOnlyIfItGrows")
 class ContractTests {
 
 }
