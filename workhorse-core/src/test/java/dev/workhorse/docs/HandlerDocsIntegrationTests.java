@@ -172,9 +172,11 @@ class HandlerDocsIntegrationTests {
 		try {
 			Polling.await("all slots to be busy").until(() -> started.size() == 10);
 			node.queue().enqueue("export", "small", options.concurrencyKey("small"));
-			ends.release(2);
-			Polling.await("two more starts").until(() -> started.size() == 12);
-			assertThat(started).contains("small");
+			// Free only one slot. A claim for two finds three jobs that may start, and
+			// chooses among them at random.
+			ends.release();
+			Polling.await("the next start").until(() -> started.size() == 11);
+			assertThat(started).last().isEqualTo("small");
 		}
 		finally {
 			ends.release(31);
