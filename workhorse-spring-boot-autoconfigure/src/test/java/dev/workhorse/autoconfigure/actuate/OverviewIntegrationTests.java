@@ -41,12 +41,16 @@ class OverviewIntegrationTests {
 			Files.createDirectories(PICTURES);
 			browser.call("Emulation.setScrollbarsHidden", Map.of("hidden", true));
 			for (boolean dark : new boolean[] { false, true }) {
-				browser.look(1240, 905, dark);
+				browser.look(1240, 889, dark);
 				browser.open("about:blank");
 				browser.open(WorkhorsePageIntegrationTests.address(shop, ""));
-				assertThat(browser.awaitText("Requests in the last hour")).contains("Three issues need attention",
+				// A load can miss the counts that the node is just storing, at the full
+				// minute. The next update has them.
+				assertThat(browser.awaitText("18 failed jobs")).contains("Three issues need attention",
 						"17 × invoice.capture failed", "1 × label.print failed", "search is", "302 ready, 10 running",
-						"jobs succeeded in the last hour", "18 failed jobs");
+						"jobs succeeded in the last hour", "Requests in the last hour");
+				// The count in the navigation comes from a request of its own.
+				browser.awaitText("Failed 18");
 				Path picture = PICTURES.resolve((dark) ? "page-dark.png" : "page.png");
 				browser.picture(picture);
 				assertThat(picture).isNotEmptyFile();
