@@ -67,7 +67,9 @@ class QuestionsPageIntegrationTests {
 		finally {
 			nextFile.release();
 		}
-		assertThat(browser.awaitText("Attempt 1 succeeded")).contains("Import complete");
+		// The page reads the state, the log and the timeline in this order, so only the
+		// state shows that all three are final.
+		assertThat(browser.awaitText("catalog.import succeeded")).contains("Attempt 1 succeeded", "Import complete");
 	}
 
 	@Test
