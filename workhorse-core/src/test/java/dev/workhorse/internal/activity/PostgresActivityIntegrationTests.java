@@ -76,6 +76,19 @@ class PostgresActivityIntegrationTests {
 	}
 
 	@Test
+	void countsOfLaterMinutesAreLeftOutAfterTheClockWasSetBack() {
+		database.clock().advance(Duration.ofHours(-3));
+		PostgresActivity counts = activity();
+		for (int minute = 0; minute < 3; minute++) {
+			counts.onAttemptEnd(new AttemptEnded(JOB, "default", "send", 1, AttemptOutcome.SUCCEEDED, Duration.ZERO));
+			counts.store();
+			database.clock().advance(Duration.ofMinutes(1));
+		}
+		database.clock().advance(Duration.ofMinutes(-3));
+		assertThat(counts.lastHour().total().succeeded()).endsWith(0L, 1L, 1L);
+	}
+
+	@Test
 	void waitIsTheTimeWithinWhichNinetyFiveOfAHundredStarted() {
 		database.clock().advance(Duration.ofHours(6));
 		PostgresActivity counts = activity();

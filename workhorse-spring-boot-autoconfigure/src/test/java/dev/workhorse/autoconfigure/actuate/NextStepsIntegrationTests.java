@@ -592,14 +592,18 @@ class NextStepsIntegrationTests {
 		repair();
 		this.workers.pass(DAY.multipliedBy(30));
 		schedule(Recurrence.every(DAY));
+		deploy();
+		await(send("ada", OPTIONS), JobState.SUCCEEDED);
+		// The worker stores its counts when it stops, so the overview meets future ones.
+		this.workers.stop();
 		this.workers.pass(DAY.multipliedBy(-30));
 		deploy();
 		read("recurring", NextStep.SCHEDULE_TOO_FAR_AHEAD);
 		choose("View");
 		act("Run now…", "Run now");
-		assertSent("team");
+		assertSent("ada", "team");
 		this.workers.pass(DAY);
-		assertSent("team", "team");
+		assertSent("ada", "team", "team");
 	}
 
 	@Test
