@@ -33,9 +33,7 @@ import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -60,8 +58,7 @@ class NextStepsIntegrationTests {
 
 	@RegisterExtension
 	private static final PageFixture page = new PageFixture(WebNode.class, "workhorse.worker.enabled=false",
-			"spring.datasource.hikari.maximum-pool-size=12")
-		.stayingOpen();
+			"spring.datasource.hikari.maximum-pool-size=12");
 
 	private static final Duration MINUTE = Duration.ofMinutes(1);
 
@@ -101,19 +98,6 @@ class NextStepsIntegrationTests {
 	private final Browser browser = page.browser();
 
 	private String advice;
-
-	@BeforeAll
-	static void openThePage() throws Exception {
-		page.open("nodes");
-	}
-
-	// A view of a job would report that the job is gone.
-	@AfterEach
-	void leaveTheView() throws Exception {
-		this.browser.click("Nodes");
-		Polling.await("the nodes")
-			.until(() -> this.browser.run("document.querySelector('h1')?.innerText").asText(), "Nodes"::equals);
-	}
 
 	@Test
 	void deadLettersRunAgainOrAreDismissed() throws Exception {
@@ -856,13 +840,11 @@ class NextStepsIntegrationTests {
 	 * Wait for an issue, and read its next step on the overview.
 	 */
 	private void read(String kind, NextStep step, Object... arguments) throws Exception {
-		leaveTheView();
 		this.advice = step.text(arguments);
 		Polling.await("the issue")
 			.untilAsserted(() -> assertThat(this.jobs.issues().items()).extracting(Issue::kind, Issue::nextStep)
 				.contains(tuple(kind, this.advice)));
-		this.browser.click("Overview");
-		this.browser.awaitText(this.advice);
+		page.open("overview").awaitText(this.advice);
 	}
 
 	/**

@@ -29,19 +29,9 @@ final class PageFixture implements BeforeAllCallback, AfterEachCallback, AfterAl
 
 	private Browser browser;
 
-	private boolean staysOpen;
-
 	PageFixture(Class<?> application, String... properties) {
 		this.application = application;
 		this.properties = properties;
-	}
-
-	/**
-	 * Keep the page between tests, since loading it costs more than most of them.
-	 */
-	PageFixture stayingOpen() {
-		this.staysOpen = true;
-		return this;
 	}
 
 	@Override
@@ -63,9 +53,7 @@ final class PageFixture implements BeforeAllCallback, AfterEachCallback, AfterAl
 
 	@Override
 	public void afterEach(ExtensionContext test) throws Exception {
-		if (!this.staysOpen) {
-			this.browser.open("about:blank");
-		}
+		this.browser.open("about:blank");
 		assertThat(this.browser.takeComplaints()).isEmpty();
 	}
 
