@@ -87,6 +87,11 @@ class ReleasedDataIntegrationTests {
 		if (dump.version() >= 5) {
 			version5.assertReadable();
 		}
+		Version6Checks version6 = new Version6Checks(this.node, this::answer);
+		if (dump.version() >= 6) {
+			version6.assertReadable(bulkAction("kind = 'cancel'"));
+			version6.assertCountedAbortContinues(bulkAction("kind = 'abort' and applied = 0"));
+		}
 		finishJobs();
 		assertResults(dump);
 		if (dump.version() >= 2) {
@@ -102,10 +107,15 @@ class ReleasedDataIntegrationTests {
 		if (dump.version() >= 5) {
 			version5.assertResults();
 		}
+		if (dump.version() >= 6) {
+			version6.assertResults();
+			version6.assertKeysEndWithTheirJobs();
+			version6.assertStartByHandIsARepeat();
+		}
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = "VERSION_5")
+	@EnumSource(names = { "VERSION_5", "VERSION_6" })
 	void jobsOfTheReleaseHangByWhatItHasStored(ReleasedDump dump) throws Exception {
 		upgrade(dump);
 		new Version5Checks(this.node, this.jdbc, this::answer).assertJobsHangByTheStoredRunTimeAndTimeout(this.clock);
@@ -132,6 +142,8 @@ class ReleasedDataIntegrationTests {
 		});
 		Version3Handlers.addTo(builder, "today");
 		Version5Calls.addHandlers(builder, "today", () -> {
+		});
+		Version6Calls.addHandlers(builder, "today", () -> {
 		});
 		this.node = Version4Calls.addHandlers(builder, "today").build();
 		this.node.prepareSchema();
@@ -180,6 +192,9 @@ class ReleasedDataIntegrationTests {
 		if (dump.version() >= 4) {
 			answers.putAll(Version4Calls.started().sendTo(this.node));
 			answers.putAll(Version4Calls.accepted().sendTo(this.node));
+		}
+		if (dump.version() >= 6) {
+			answers.putAll(Version6Calls.accepted().sendTo(this.node));
 		}
 		answers.put("redrive", this.node.jobs().redrive(answer("redriven"), "again", AUDIT).jobId());
 		assertThat(answers).containsOnlyKeys(this.jdbc.queryForList("select request from answer", String.class))

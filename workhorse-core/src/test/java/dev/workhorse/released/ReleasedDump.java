@@ -25,7 +25,8 @@ public enum ReleasedDump {
 	VERSION_2_WITH_PEPPER("0.3.0", 2, "released-pepper"), VERSION_3("0.4.0", 3, null),
 	VERSION_3_WITH_PEPPER("0.4.0", 3, "released-pepper"), VERSION_4("0.5.0", 4, null),
 	VERSION_4_WITH_PEPPER("0.5.0", 4, "released-pepper"), VERSION_5("0.6.0", 5, null),
-	VERSION_5_WITH_PEPPER("0.6.0", 5, "released-pepper");
+	VERSION_5_WITH_PEPPER("0.6.0", 5, "released-pepper"), VERSION_6("0.7.0", 6, null),
+	VERSION_6_WITH_PEPPER("0.7.0", 6, "released-pepper");
 
 	private final String release;
 
