@@ -1306,7 +1306,9 @@ begin
     select held.id
     from workhorse.live_lingering_handler as handler
     cross join lateral (
-      select job.id from workhorse.job where job.key_hash = handler.key_hash and job.key_exclusive
+      select unnest(array[job.id, (select after_id from workhorse.job_run where job_run.job_id = job.id)]) as id
+      from workhorse.job
+      where job.key_hash = handler.key_hash and job.key_exclusive
       union all
       select unnest(array[handler.job_id, recurring_job.last_job_id])
       from workhorse.recurring_job
