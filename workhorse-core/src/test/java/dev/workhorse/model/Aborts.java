@@ -15,7 +15,7 @@ final class Aborts {
 
 	// The model does not follow a handler whose session is ended.
 	private static boolean isAbortable(Claim claim) {
-		return claim.hasLease() && !claim.ahead && claim.job.program != Program.TRANSACTIONAL;
+		return claim.hasLease() && !claim.awaitsHeartbeat && claim.job.program != Program.TRANSACTIONAL;
 	}
 
 	record Abort(String handler) implements Step.Call {
@@ -29,6 +29,7 @@ final class Aborts {
 			long aborted = jobs.completeBulk(jobs.prepareBulk(BulkAction.abort(), search).id(), World.AUDIT).applied();
 			return () -> {
 				Violation.expect(1L, aborted, "number of aborted attempts", claim);
+				claim.job.aborted = true;
 				Results.putBack(world, claim.job);
 				world.reached("attempt aborted, job " + claim.job.state);
 			};

@@ -31,6 +31,9 @@ final class Claim {
 	/** Whether it was claimed ahead, and no heartbeat has reported that it has begun. */
 	boolean ahead;
 
+	/** The same, but a stored step does not end it. */
+	boolean awaitsHeartbeat;
+
 	/** Whether the request for its job made it. */
 	boolean direct;
 

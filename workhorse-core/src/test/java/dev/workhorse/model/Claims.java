@@ -107,6 +107,7 @@ final class Claims {
 			Node node = world.nodes.get(this.node);
 			for (Claim claim : register(world, node, node.worker.claimAhead(this.queue, this.max))) {
 				claim.ahead = true;
+				claim.awaitsHeartbeat = true;
 				Violation.require(claim.job.maxAttempts > 1, "A job with one attempt is not claimed ahead", claim);
 			}
 		}

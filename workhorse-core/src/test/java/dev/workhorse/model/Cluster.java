@@ -35,6 +35,7 @@ final class Cluster {
 		for (Claim claim : world.claims((each) -> each.node == node)) {
 			claim.leaseUntil = node.aliveUntil;
 			claim.ahead &= !claim.begun;
+			claim.awaitsHeartbeat &= !claim.begun;
 			boolean unwanted = !claim.hasLease() || claim.job.cancelRequested
 					|| world.paused.contains(claim.options.queue());
 			Violation.require(!unwanted || !claim.awaitsSlot(), "A heartbeat releases jobs that must not begin", claim);

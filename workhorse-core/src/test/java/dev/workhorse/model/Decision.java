@@ -57,7 +57,7 @@ enum Decision {
 		if (request.mode().follows()) {
 			return latest(holder);
 		}
-		if (holder.isNew() && !holder.ranNow && !holder.recovered) {
+		if (holder.hasNeverStarted() && !holder.ranNow && !holder.recovered) {
 			return (open) ? REPLACE : WINDOW_ELAPSED;
 		}
 		if (!open && holder.isLive() && (holder.forced || holder.recovered)) {

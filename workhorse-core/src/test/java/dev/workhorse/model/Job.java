@@ -52,6 +52,9 @@ final class Job {
 	/** Whether it was postponed since it was accepted or retried. */
 	boolean postponed;
 
+	/** Whether an attempt was aborted, so that it has started without using one. */
+	boolean aborted;
+
 	int claims;
 
 	int crashes;
@@ -190,7 +193,13 @@ final class Job {
 
 	/** Whether it waits for its first attempt. */
 	boolean isNew() {
-		return this.state == State.PENDING && this.attempts == 0 && !this.postponed && this.retryRequests.isEmpty();
+		return this.state == State.PENDING && this.attempts == 0 && !this.postponed && this.retryRequests.isEmpty()
+				&& (!this.aborted || (this.steps.isEmpty() && this.children.isEmpty()));
+	}
+
+	/** An aborted job without steps is as good as new, but its handler has run. */
+	boolean hasNeverStarted() {
+		return isNew() && !this.aborted;
 	}
 
 	boolean isHeld() {

@@ -56,12 +56,16 @@ final class Links {
 			.map((each) -> target(each).state)
 			.toList();
 		if (job.dueAt <= world.now) {
+			// a retry returns a job to its old place, which is before its new due time
+			long earliest = (job.retryRequests.isEmpty()) ? job.dueAt : job.place.earliest();
 			job.place = Place.atEndOfWindow(world.now);
 			if (job.options.group() != null) {
-				// it joins its key as of the end of its last prerequisite
+				// it joins its key as of the end of its last prerequisite that is stored
 				job.place = job.place.or(job.prerequisites.stream()
-					.mapToLong((each) -> target(each).finishedAt)
-					.reduce(job.dueAt, Math::max));
+					.map(Links::target)
+					.filter((each) -> each.state != Job.State.REMOVED)
+					.mapToLong((each) -> each.finishedAt)
+					.reduce(earliest, Math::max));
 			}
 		}
 		if (job.options.deadlineTime() < world.now || required.contains(Job.State.FAILED)

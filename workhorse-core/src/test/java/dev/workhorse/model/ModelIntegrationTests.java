@@ -120,6 +120,20 @@ class ModelIntegrationTests {
 	}
 
 	@Test
+	void jobThatIsCancelledAfterAnAbortKeepsItsKey() {
+		Map<String, QueueKind> queues = Map.of("a", new QueueKind(false, 0, 0, 0, 0, 1));
+		Step request = new Requests.Send(
+				List.of(new Request(1, Mode.IDEMPOTENT, Request.Key.K1, Program.PLAIN, Options.in("a"), 1)));
+		try (Store store = new Store(); World world = new World(store, queues, logger::debug)) {
+			List.of(request, new Claims.Work(0, "a", 1), new Aborts.Abort("j1#1"), new Operators.Cancel("j1", false),
+					request)
+				.forEach(world::run);
+			assertThat(world.job("j1").aborted).isTrue();
+			assertThat(store.read()).extracting(Store.Row::state).containsExactly(Job.State.CANCELLED);
+		}
+	}
+
+	@Test
 	void aSeedAlwaysGivesTheSameSequence() {
 		try (Store store = new Store()) {
 			List<String> first = new ArrayList<>();

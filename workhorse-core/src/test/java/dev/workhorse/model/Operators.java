@@ -27,7 +27,7 @@ final class Operators {
 		if (!job.isLive()) {
 			return (job.state == Job.State.REMOVED) ? CancelOutcome.NOT_FOUND : CancelOutcome.ALREADY_FINISHED;
 		}
-		if (job.request != null && (job.isBehind() || (job.isNew() && !job.request.mode().dedupes()))) {
+		if (job.request != null && (job.isBehind() || (job.hasNeverStarted() && !job.request.mode().dedupes()))) {
 			world.keys.free(job);
 		}
 		world.finish(job, Job.State.CANCELLED);

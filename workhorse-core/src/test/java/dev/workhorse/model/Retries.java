@@ -180,7 +180,9 @@ final class Retries {
 				.map((row) -> world.jobs.get(row.id()))
 				.filter(Recovery::isDead)
 				.toList();
-			Violation.expect((long) jobs.size(), count, "number of retried jobs", jobs);
+			// a relative that this request has already retried is not counted again
+			Violation.expect(jobs.stream().filter((job) -> !job.retryRequests.contains(this.request)).count(), count,
+					"number of retried jobs", jobs);
 			for (Job job : jobs) {
 				Violation.require(
 						!job.dismissed && (open.stream().anyMatch(job::isRelatedTo) || Links.failedWith(job, jobs)),
