@@ -146,6 +146,21 @@ class LingeringHandlersIntegrationTests {
 	}
 
 	@Test
+	void latestJobOfAStoppedNodeRunsAgainBeforeItsSuccessor() {
+		Workhorse stopped = start((node) -> node);
+		invoke(1, InvokeOptions.latest("thing"));
+		Polling.await().until(() -> this.begun.contains(1));
+		UUID second = invoke(2, InvokeOptions.latest("thing"));
+		stopped.stop(Duration.ZERO);
+		start((node) -> node);
+		this.nodes.pass(Nodes.LONG_LEASE);
+		Polling.await().until(() -> this.begun.size() == 2);
+		this.gate.release(2);
+		this.nodes.await(second, JobState.SUCCEEDED);
+		assertThat(this.begun).containsExactly(1, 1, 2);
+	}
+
+	@Test
 	void handlerStillCountsWhileItsNodeLooksDeadAfterAnOutage() {
 		start((node) -> node.limitTotal(this.name, 1));
 		invoke(1, InvokeOptions.dedupeKey("thing"));
