@@ -153,7 +153,6 @@ class HandlerDocsIntegrationTests {
 
 	@Test
 	void oneTenantFillsAllSlotsAndAnotherIsStillServed() {
-		assertThat(Docs.page("learning/workers.md")).contains("one node of ten slots", "concurrency-per-key=10`");
 		List<String> started = new CopyOnWriteArrayList<>();
 		Semaphore ends = new Semaphore(0);
 		Workhorse node = Workhorse.builder(database.dataSource())

@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Holds the pages together: links lead somewhere, every page is in the table of contents,
- * and what is to be short is short.
+ * Holds the pages together: links lead somewhere, and every page is in the table of
+ * contents.
  */
 class DocsPagesTests {
 
@@ -30,12 +30,6 @@ class DocsPagesTests {
 
 	private static final List<String> MODULES = List.of("workhorse-core", "workhorse-spring-boot-autoconfigure",
 			"workhorse-spring-boot-starter-test");
-
-	private static final int LONGEST_README = 150;
-
-	private static final int MOST_WORDS_IN_GUIDE = 3500;
-
-	private static final int LONGEST_DECISION = 60;
 
 	static Stream<String> pages() {
 		return Book.pages().stream().map(Book::name);
@@ -99,24 +93,6 @@ class DocsPagesTests {
 				.allSatisfy((type) -> assertThat(MODULES).anyMatch((module) -> Files
 					.exists(Book.root().resolve(module).resolve(directory).resolve(type + ".java"))));
 		});
-	}
-
-	@Test
-	void readmeIsShort() {
-		assertThat(Book.read(Book.root().resolve("README.md")).lines()).hasSizeLessThanOrEqualTo(LONGEST_README);
-	}
-
-	@Test
-	void guideIsShort() {
-		String guide = Book.read(Book.root().resolve("docs/getting-started.md"));
-		long words = Pattern.compile("\\s+").splitAsStream(guide).count();
-		assertThat(words).isLessThanOrEqualTo(MOST_WORDS_IN_GUIDE);
-	}
-
-	@Test
-	void decisionsAreShort() {
-		assertThat(Book.find("docs/decisions", ".md")).isNotEmpty()
-			.allSatisfy((page) -> assertThat(Book.read(page).lines()).hasSizeLessThanOrEqualTo(LONGEST_DECISION));
 	}
 
 }

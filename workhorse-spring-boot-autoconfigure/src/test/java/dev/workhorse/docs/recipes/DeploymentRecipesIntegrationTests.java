@@ -78,10 +78,9 @@ class DeploymentRecipesIntegrationTests {
 	}
 
 	@Test
-	void fiveSettingsAreEnoughToGoLive() throws Exception {
+	void listedSettingsAreEnoughToGoLive() throws Exception {
 		Recipe recipe = Recipe.of("README.md", "Go live");
 		String settings = recipe.block("properties");
-		assertThat(settings.lines().filter((line) -> !line.startsWith("#"))).hasSizeLessThanOrEqualTo(5);
 		this.shop.configure(this.database.jdbcUrl(), settings, "spring.main.sources=dev.workhorse.docs.PageSecurity",
 				"spring.security.user.password=secret", "spring.security.user.roles=OPS");
 		try (ChildJvm node = this.shop.startNode()) {

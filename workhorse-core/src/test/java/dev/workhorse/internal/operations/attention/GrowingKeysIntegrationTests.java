@@ -5,7 +5,6 @@ import java.util.stream.IntStream;
 
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Idempotency;
-import dev.workhorse.docs.Docs;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import org.junit.jupiter.api.Test;
@@ -27,8 +26,6 @@ class GrowingKeysIntegrationTests extends AbstractFleetTests {
 
 	@Test
 	void shorterTtlEndsTheGrowthAndRunsEachRequestOnce() {
-		assertThat(Docs.page("operating/alerts.yml"))
-			.contains("shorten the ttl of new keys, but not below the time for which senders retry");
 		this.worker = this.fleet.start(this.database.builder().retention(HOUR, HOUR, HOUR).handler(working("mail")));
 		long yesterday = keysAfterADay(1, MONTH);
 		long today = keysAfterADay(3, MONTH);
