@@ -22,7 +22,7 @@ const INPUT_TYPES = { date: 'date', 'time-local': 'time', 'date-time-local': 'da
 /** A part of a stored payload that nobody has edited. It is sent exactly as it was stored, whatever its control can show. */
 export class Unchanged {
   /**
-   * @param {string} json
+   * @param {string | undefined} json nothing for a member that the payload lacks
    * @param {Draft} shown
    */
   constructor(json, shown) {
@@ -54,23 +54,26 @@ export function kindOf(schema) {
  * @param {Schema} schema
  * @param {Draft} draft
  * @param {boolean} required
+ * @param {Unchanged} [stored] the draft before any edit
  * @returns {string | undefined}
  */
-export function toJson(schema, draft, required) {
+export function toJson(schema, draft, required, stored) {
   const kind = kindOf(schema);
   if (draft instanceof Unchanged) {
     return draft.json;
   }
-  if (!required && isEmpty(draft)) {
-    return undefined;
+  if (!required && isEmpty(draft) && !hasEmptyValue(schema, draft)) {
+    return stored?.json && clearedJson(schema);
   }
   if (kind === 'object') {
     const members = Object.entries(schema.properties ?? {})
-      .map(([name, member]) => [JSON.stringify(name), toJson(member, draft?.get(name), isRequired(schema, name))]);
+      .map(([name, member]) => [JSON.stringify(name), toJson(member, draft?.get(name), isRequired(schema, name), stored?.shown?.get(name))]);
     return `{${members.filter(([, json]) => json).map((member) => member.join(': ')).join(', ')}}`;
   }
   if (kind === 'list') {
-    return `[${(draft ?? []).map((/** @type {Draft} */ item) => toJson(schema.items ?? {}, item, true) ?? 'null').join(', ')}]`;
+    /** @type {Draft[]} */
+    const items = draft ?? [];
+    return `[${items.map((item, index) => toJson(schema.items ?? {}, item, true, stored?.shown?.[index]) ?? 'null').join(', ')}]`;
   }
   if (!draft || kind === 'choice' || (kind === 'number' && JSON_NUMBER.test(draft.trim()))) {
     return draft || undefined;
@@ -80,6 +83,25 @@ export function toJson(schema, draft, required) {
 
 /** @type {(draft: Draft) => boolean} */
 const isEmpty = (draft) => (draft instanceof Map ? [...draft.values()].map(shownDraft).every(isEmpty) : !draft?.length);
+
+/**
+ * Whether a draft has a value although its controls are empty: a list whose items were removed, a stored empty value, or an
+ * object with one of these that lacks no required member.
+ * @type {(schema: Schema, draft: Draft) => boolean}
+ */
+function hasEmptyValue(schema, draft) {
+  if (draft instanceof Map) {
+    const given = Object.entries(schema.properties ?? {}).filter(([name, member]) => hasEmptyValue(member, draft.get(name))).map(([name]) => name);
+    return given.length > 0 && (schema.required ?? []).every((name) => given.includes(name));
+  }
+  return draft instanceof Unchanged ? (draft.json ?? 'null') !== 'null' : Array.isArray(draft);
+}
+
+/**
+ * The JSON for a stored member that was cleared. If it were left out, the class would fill it with its default.
+ * @type {(schema: Schema) => string}
+ */
+const clearedJson = ({ type, format }) => (type === 'string' && !format ? '""' : 'null');
 
 /** @type {(schema: Schema, name: string) => boolean} */
 const isRequired = (schema, name) => Boolean(schema.required?.includes(name));
@@ -103,14 +125,16 @@ export function Field(props) {
   const invalid = Boolean(complaint) && corrected !== refused;
   const id = `refusal-${encodeURIComponent(path)}`;
   const warning = complaint && html`<p id=${id} class="refusal warning" role="alert" hidden=${!invalid}>${complaint}</p>`;
+  const needsInput = required && !(props.draft instanceof Unchanged);
   if (kind === 'object' || kind === 'list') {
     return html`
       <fieldset>
-        <legend>${caption}</legend><${kind === 'object' ? Members : Items} ...${props} draft=${draft} onChange=${onChange} />${warning}
+        <legend>${caption}</legend>
+        <${kind === 'object' ? Members : Items} ...${props} required=${needsInput} draft=${draft} onChange=${onChange} />${warning}
       </fieldset>`;
   }
   const shared = {
-    required: required && !(props.draft instanceof Unchanged), value: draft ?? '', 'aria-invalid': invalid, 'aria-describedby': invalid ? id : null,
+    required: needsInput, value: draft ?? '', 'aria-invalid': invalid, 'aria-describedby': invalid ? id : null,
   };
   return html`<label>${caption}${control(hasLines && kind === 'text' ? 'lines' : kind, { ...props, onChange }, shared)}</label>${warning}`;
 }

@@ -5,15 +5,31 @@
 const START_OF_JSON = /^\s*[{["]/;
 const DURATION = /^(?:(\d+)d)?(?:(\d+)h)?(?:(\d+)m(?:in)?)?(?:(\d+)s)?$/i;
 const PERIOD = /^(\d+y)?(\d+m)?(\d+w)?(\d+d)?$/i;
+const LOCAL_DATE_TIME = /^[\d-]+T[\d:.]+$/;
+const FULL_YEAR = /^[1-9]\d{3}-/;
 
-/** @param {string} text */
-function isJson(text) {
+/**
+ * Says where text stops being JSON, in the browser's words, or returns an empty string.
+ * @param {string} text
+ */
+function syntaxError(text) {
   try {
     JSON.parse(text);
-    return true;
-  } catch {
-    return false;
+    return '';
+  } catch (error) {
+    return /** @type {SyntaxError} */ (error).message;
   }
+}
+
+/**
+ * Adds the browser's offset to a local time, so that an OffsetDateTime has the day and the hour that were typed.
+ * @param {string} local
+ */
+function withOffset(local) {
+  const at = new Date(local);
+  const minutes = -Math.round(at.getTimezoneOffset());
+  const offset = (minutes < 0 ? '-' : '+') + new Date(Math.abs(minutes) * 60_000).toJSON().slice(11, 16);
+  return new Date(at.getTime() + minutes * 60_000).toJSON().replace('Z', minutes ? offset : 'Z');
 }
 
 /**
@@ -39,7 +55,7 @@ export function typedText(typed, { format }) {
   if (format === 'period' && text && PERIOD.test(text)) {
     return `P${text.toUpperCase()}`;
   }
-  return format === 'date-time' && !problemOf(text, format) ? new Date(text).toJSON() ?? text : text;
+  return format === 'date-time' && LOCAL_DATE_TIME.test(text) && !problemOf(text, format) ? withOffset(text) : text;
 }
 
 /**
@@ -48,7 +64,7 @@ export function typedText(typed, { format }) {
  * @param {Schema} schema
  */
 export function typedJson(typed, schema) {
-  if (isJson(typed) || START_OF_JSON.test(typed)) {
+  if (!syntaxError(typed) || START_OF_JSON.test(typed)) {
     return typed;
   }
   const text = typed.trim();
@@ -63,8 +79,12 @@ export function typedJson(typed, schema) {
  */
 export function problemOf(text, format) {
   // The text becomes part of a larger one, so it must be one JSON value.
-  if (format === 'json' && START_OF_JSON.test(text) && !isJson(text)) {
-    return 'Enter JSON, such as {"approved": true}, or plain text.';
+  if (format === 'json' && START_OF_JSON.test(text) && syntaxError(text)) {
+    return `Enter JSON, such as {"approved": true}, or plain text. ${syntaxError(text)}.`;
+  }
+  // A browser reads the year 26 as 0026, and takes up to six digits.
+  if (format?.startsWith('date') && text && !FULL_YEAR.test(text)) {
+    return 'Enter the year with four digits.';
   }
   // A browser moves a time that the clocks skip.
   if (format === 'date-time' && text && !text.includes(`T${new Date(text).toTimeString().slice(0, 5)}`)) {

@@ -30,11 +30,14 @@ export const refusal = (message, explanation) => Object.assign(new Error(message
  * @param {string} props.working the text of the button while the form is sent
  * @param {boolean} [props.mayBeEmpty] whether a payload that can be any JSON is optional, as for a handler that takes none
  * @param {boolean} [props.leavesFocus] whether the focus stays where it is when the form appears
+ * @param {unknown} [props.children] further fields, shown below the payload
  */
-export function PayloadForm({ schema, stored, label, send, close, hint, confirm, working, mayBeEmpty, leavesFocus }) {
-  const [draft, setDraft] = useState(() => stored && draftOf(schema, stored));
+export function PayloadForm({ schema, stored, label, send, close, hint, confirm, working, mayBeEmpty, leavesFocus, children }) {
+  const [original] = useState(() => (stored ? draftOf(schema, stored) : undefined));
+  const [draft, setDraft] = useState(original);
   // A stored payload that the fields cannot show in full is edited as JSON, so that no part of it is dropped.
-  const [json, setJson] = useState(stored && !draft ? indented(stored) : null);
+  const needsJson = stored && !original;
+  const [json, setJson] = useState(() => (needsJson ? indented(stored) : null));
   const [{ busy, error }, setState] = useState({});
   const form = useRef();
   const keepsFocus = useRef(leavesFocus);
@@ -52,26 +55,28 @@ export function PayloadForm({ schema, stored, label, send, close, hint, confirm,
     const fields = submitted(event);
     setState({ busy: true });
     try {
-      announce(await send({ ...fields, payload: (json ? typedJson(json, schema) : toJson(schema, draft, true)) ?? 'null' }));
+      announce(await send({ ...fields, payload: (json ? typedJson(json, schema) : toJson(schema, draft, true, original)) ?? 'null' }));
       close();
     } catch (failure) {
       setState({ error: failure });
     }
   }
 
-  const shared = { label, path: 'payload', required: !(mayBeEmpty && kindOf(schema) === 'json'), refused: error };
-  const toggle = () => setJson(json === null ? toJson(schema, draft, true) ?? '' : null);
+  const keepsNull = json === null && draft?.json === 'null';
+  const shared = { label, path: 'payload', required: !keepsNull && !(mayBeEmpty && kindOf(schema) === 'json'), refused: error };
+  const toggle = () => setJson(json === null ? toJson(schema, draft, true, original) ?? '' : null);
   const isObject = kindOf(schema) === 'object';
   return html`
     <form ref=${form} onSubmit=${submit}>
       ${json !== null && html`<${Field} ...${shared} schema=${{}} draft=${json} onChange=${setJson} />`}
       ${json === null && !('default' in schema) && html`
         <${isObject ? Members : Field} ...${shared} schema=${schema} draft=${isObject ? shownDraft(draft) : draft} onChange=${setDraft} />`}
+      ${children}
       <div class="unplaced">${error?.explanation ?? html`<${Failure} error=${error} />`}</div>
       <div class="audit"><${AuditFields} /></div>
       <p class="hint">${hint}</p>
       <div class="buttons">
-        ${kindOf(schema) !== 'json' && html`
+        ${kindOf(schema) !== 'json' && !needsJson && html`
           <button type="button" class="mode" onClick=${toggle}>${json === null ? 'Edit as JSON' : 'Discard the JSON'}</button>`}
         <button type="button" onClick=${close}>Go back</button>
         <button class="primary" disabled=${busy}>${busy ? working : confirm}</button>

@@ -60,10 +60,13 @@ function shownText(json, { format = '' }) {
 /** @type {(schema: Schema, tree: Tree) => Unchanged} */
 const unchanged = (schema, tree) => new Unchanged(write(tree), tree === 'null' ? undefined : shown(schema, tree));
 
+const ABSENT = new Unchanged(undefined, undefined);
+
 /** @type {(schema: Schema, tree: Tree) => unknown} */
 function shown(schema, tree) {
   switch (kindOf(schema)) {
-    case 'object': return new Map(Object.entries(tree).map(([name, member]) => [name, unchanged(memberSchema(schema, name) ?? {}, member)]));
+    case 'object': return new Map(Object.entries(schema.properties ?? {})
+      .map(([name, member]) => [name, Object.hasOwn(tree, name) ? unchanged(member, tree[name]) : ABSENT]));
     case 'list': return tree.map((/** @type {Tree} */ item) => unchanged(schema.items ?? {}, item));
     case 'text':
     case 'number': return shownText(tree, schema);
