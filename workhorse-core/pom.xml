@@ -18,7 +18,6 @@
 		<internal>false</internal>
 		<api.doclint>all/protected</api.doclint>
 		<forkCount>2</forkCount>
-		<skipTests>${core.skip}</skipTests>
 	</properties>
 
 	<dependencies>

@@ -208,7 +208,7 @@
 									<goal>test-compile</goal>
 								</goals>
 								<configuration>
-									<skip>${kotlin.skip}</skip>
+									<skip>${compatibility.skip}</skip>
 									<sourceDirs>
 										<sourceDir>${project.basedir}/src/test/kotlin</sourceDir>
 									</sourceDirs>

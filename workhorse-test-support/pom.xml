@@ -14,10 +14,6 @@
 	<name>Workhorse Test Support</name>
 	<description>PostgreSQL for Workhorse's own tests; not published</description>
 
-	<properties>
-		<skipTests>${core.skip}</skipTests>
-	</properties>
-
 	<dependencies>
 		<dependency>
 			<groupId>io.zonky.test</groupId>

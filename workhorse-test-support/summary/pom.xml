@@ -90,7 +90,7 @@
 							<goal>exec</goal>
 						</goals>
 						<configuration combine.self="override">
-							<skip>${summary.skip}</skip>
+							<skip>${skipTests}</skip>
 							<executable>${java.home}/bin/java</executable>
 							<arguments>
 								<argument>-classpath</argument>
