@@ -5,4 +5,7 @@
 -- even a started job (see held.part.sql).
 from workhorse.job_run
 where job_run.job_id = replaceable.id
-  and (replaceable.also_started or job_run.fence = 0 or (job_run.ahead and job_run.attempt = 0))
+  and (
+    replaceable.also_started or
+    \ir ../../state/never-begun.part.sql
+  )

@@ -11,7 +11,10 @@ select
   expiry.at > (select workhorse.clock()) as live, job.options -> 'erased' is not null as erased,
   coalesce(job_run.state, job_outcome.state) as state, job.key_exclusive is true as follow_up,
   job_run.job_id is not null
-    and (job.key_exclusive is true or job_run.fence = 0 or (job_run.ahead and job_run.attempt = 0))
+    and (
+      job.key_exclusive is true or
+      \ir ../../state/never-begun.part.sql
+    )
     and
     \ir ../../accept/decide-held/stage.part.sql
     in ('new', 'behind') as unstarted
