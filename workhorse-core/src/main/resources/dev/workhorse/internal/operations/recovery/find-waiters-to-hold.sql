@@ -26,6 +26,16 @@ waiter as materialized (
         where job_link.waiter_id = candidate.id
           and job_link.ended is not null
           and target.state in ('scheduled', 'ready', 'running', 'waiting')
+          -- The job that has taken the key of a failed prerequisite may itself wait for the candidate.
+          and case
+            when target.id <> job_link.job_id
+              and (select key_mode like '%while-unfinished' from workhorse.job where id = target.id)
+            then not exists (
+              \ir ../../link/all-dependents.part.sql
+              where dependent.id = target.id
+            )
+            else true
+          end
         limit 1
       )
     end as must_wait
