@@ -9,7 +9,7 @@ import java.sql.Statement;
 
 import javax.sql.DataSource;
 
-import org.postgresql.jdbc.PgConnection;
+import dev.workhorse.internal.sql.DriverStatements;
 
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
@@ -35,7 +35,7 @@ public final class ScriptConnections extends DelegatingDataSource {
 			}
 			try {
 				Object result = (method.getName().equals("createStatement") && arguments == null)
-						? unpreparedStatement(connection) : method.invoke(connection, arguments);
+						? DriverStatements.unprepared(connection) : method.invoke(connection, arguments);
 				if (result instanceof Statement statement) {
 					statement.setFetchSize(0);
 				}
@@ -47,27 +47,6 @@ public final class ScriptConnections extends DelegatingDataSource {
 		};
 		return (Connection) Proxy.newProxyInstance(ScriptConnections.class.getClassLoader(),
 				new Class<?>[] { Connection.class }, handler);
-	}
-
-	// Creates a statement that runs scripts without server-side preparation. It changes
-	// the connection's settings only while doing so, because a statement copies them when
-	// it is created and cannot reset them later.
-	private static Statement unpreparedStatement(Connection connection) throws SQLException {
-		if (!connection.isWrapperFor(PgConnection.class)) {
-			return connection.createStatement();
-		}
-		PgConnection driver = connection.unwrap(PgConnection.class);
-		int threshold = driver.getPrepareThreshold();
-		boolean forceBinary = driver.getForceBinary();
-		driver.setPrepareThreshold(0);
-		driver.setForceBinary(false);
-		try {
-			return connection.createStatement();
-		}
-		finally {
-			driver.setPrepareThreshold(threshold);
-			driver.setForceBinary(forceBinary);
-		}
 	}
 
 }
