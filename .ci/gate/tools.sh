@@ -15,7 +15,7 @@ install_packages() {
 	command -v zip > /dev/null || missing+=(zip)
 	[ -x /usr/sbin/pgbouncer ] || missing+=(pgbouncer)
 	# for pg_dump and psql, with a server that they can dump
-	compgen -G '/usr/lib/postgresql/1[5-8]/bin/initdb' > /dev/null || missing+=(postgresql)
+	compgen -G '/usr/lib/postgresql/1[5-9]/bin/initdb' > /dev/null || missing+=(postgresql)
 	if [ ${#missing[@]} -gt 0 ]; then
 		sudo=$([ "$(id -u)" -eq 0 ] || echo sudo)
 		$sudo apt-get update -qq

@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        postgres: [15.19.0, 16.15.0, 17.11.0, 18.6.0]
+        postgres: [15.19.0, 16.15.0, 17.11.0, 18.6.0, 19.0.0]
     env:
       # The tests would take the runner's Docker instead of this version
       WORKHORSE_TEST_DOCKER: 'false'

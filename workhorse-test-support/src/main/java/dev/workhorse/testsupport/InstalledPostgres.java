@@ -28,7 +28,7 @@ public final class InstalledPostgres {
 	}
 
 	private static Optional<Path> find() {
-		return IntStream.rangeClosed(15, 18)
+		return IntStream.rangeClosed(15, 19)
 			.mapToObj((version) -> Path.of("/usr/lib/postgresql/" + version + "/bin"))
 			.filter((directory) -> Files.isExecutable(directory.resolve("initdb")))
 			.findFirst();

@@ -16,7 +16,7 @@ public final class SchemaName {
 
 	private static final Pattern VALID = Pattern.compile("(?!pg_)[a-z_][a-z0-9_]{0,62}");
 
-	/** The keywords of PostgreSQL 15 to 18 that are not valid as a name everywhere. */
+	/** The keywords of PostgreSQL 15 to 19 that are not valid as a name everywhere. */
 	private static final Set<String> KEYWORDS = Set.of("""
 			all analyse analyze and any array as asc asymmetric authorization between bigint binary bit boolean both
 			case cast char character check coalesce collate collation column concurrently constraint create cross
