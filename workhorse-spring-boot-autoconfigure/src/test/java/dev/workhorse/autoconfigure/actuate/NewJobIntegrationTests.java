@@ -342,7 +342,7 @@ class NewJobIntegrationTests {
 			});
 			return copy.join();
 		});
-		assertThat(lost.status()).as(lost.body()).isEqualTo(500);
+		assertThat(lost.status()).as(lost.body()).isEqualTo(503);
 		start("invoice.capture", request).job("created");
 	}
 
@@ -353,7 +353,7 @@ class NewJobIntegrationTests {
 		jdbc.execute("alter table workhorse.job_outcome add constraint broken check (not dismissed) not valid");
 		try {
 			assertThat(start("invoice.capture", "copyOf", letter, "payload", capture(this.invoice, "1")).status())
-				.isEqualTo(500);
+				.isEqualTo(503);
 		}
 		finally {
 			jdbc.execute("alter table workhorse.job_outcome drop constraint broken");

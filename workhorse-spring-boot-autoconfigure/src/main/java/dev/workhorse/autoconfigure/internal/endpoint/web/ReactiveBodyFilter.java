@@ -29,7 +29,7 @@ import org.springframework.web.server.WebFilterChain;
 
 /**
  * Validates request bodies for the endpoint and the operator page in a WebFlux
- * application, using {@link RequestBodyValidator}.
+ * application, using {@link RequestBodyValidator}, and answers {@link LostConnections}.
  */
 final class ReactiveBodyFilter implements WebFilter {
 
@@ -42,13 +42,7 @@ final class ReactiveBodyFilter implements WebFilter {
 	@Override
 	public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
 		ServerHttpRequest request = exchange.getRequest();
-		String path = request.getPath()
-			.pathWithinApplication()
-			.elements()
-			.stream()
-			.map((element) -> (element instanceof PathSegment segment) ? segment.valueToMatch().replace("/", "%2F")
-					: element.value())
-			.collect(Collectors.joining());
+		String path = decodedPath(request);
 		if (!this.bodyValidator.isEndpointPath(path)) {
 			return chain.filter(exchange);
 		}
@@ -66,14 +60,36 @@ final class ReactiveBodyFilter implements WebFilter {
 			.onErrorResume(ResponseStatusException.class, (ex) -> writeBadRequestReason(exchange, ex));
 	}
 
+	private static String decodedPath(ServerHttpRequest request) {
+		return request.getPath()
+			.pathWithinApplication()
+			.elements()
+			.stream()
+			.map((element) -> (element instanceof PathSegment segment) ? segment.valueToMatch().replace("/", "%2F")
+					: element.value())
+			.collect(Collectors.joining());
+	}
+
+	Mono<Void> answerLostConnection(ServerWebExchange exchange, Throwable failure) {
+		if (!this.bodyValidator.isEndpointPath(decodedPath(exchange.getRequest()))
+				|| !LostConnections.isCauseOf(failure) || exchange.getResponse().isCommitted()) {
+			return Mono.error(failure);
+		}
+		return refuseAfterFailure(exchange, LostConnections.report(failure));
+	}
+
 	private static Mono<Void> writeBadRequestReason(ServerWebExchange exchange, ResponseStatusException ex) {
 		String reason = ex.getReason();
 		if (reason == null || !ex.getStatusCode().isSameCodeAs(HttpStatus.BAD_REQUEST)) {
 			return Mono.error(ex);
 		}
+		return refuseAfterFailure(exchange, Refusal.badRequest(reason));
+	}
+
+	private static Mono<Void> refuseAfterFailure(ServerWebExchange exchange, Refusal refusal) {
 		// Write on another thread: the thread of a failed operation may be interrupted,
 		// which would abort the write.
-		return refuse(exchange, Refusal.badRequest(reason)).subscribeOn(Schedulers.parallel());
+		return refuse(exchange, refusal).subscribeOn(Schedulers.parallel());
 	}
 
 	static byte[] readAndRelease(DataBuffer buffer) {
