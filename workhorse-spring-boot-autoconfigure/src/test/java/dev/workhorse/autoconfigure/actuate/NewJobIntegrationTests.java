@@ -46,7 +46,6 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.MDC;
 
 import org.springframework.boot.WebApplicationType;
@@ -485,12 +484,11 @@ class NewJobIntegrationTests {
 		}
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "*", "mail/send" })
-	void typeThatNoPathCanNameIsRefusedAtTheStart(String type) {
+	@Test
+	void wildcardTypeIsRefusedAtTheStart() {
 		assertThatExceptionOfType(InvalidConfigurationPropertyValueException.class)
 			.isThrownBy(() -> new WorkhorseEndpointAutoConfiguration()
-				.workhorseStartableTypes(new WorkhorseEndpointProperties(Show.NEVER, Set.of(), null, Set.of(type))))
+				.workhorseStartableTypes(new WorkhorseEndpointProperties(Show.NEVER, Set.of(), null, Set.of("*"))))
 			.withMessageContaining("startable-types");
 	}
 

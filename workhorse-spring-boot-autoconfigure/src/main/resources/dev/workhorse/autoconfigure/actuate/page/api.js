@@ -88,8 +88,25 @@ async function requireSession(signal) {
   }
 }
 
+/** Browsers, web servers or firewalls refuse these in a path, even percent-encoded. `EscapedNames` has the same list. */
+const REFUSED_IN_PATH = /[/\\%;\r\n\u2028\u2029]|^\.\.?$/g;
+
+/** @param {string} name */
+const escapeName = (name) => name.replaceAll('~', '~7E')
+  .replace(REFUSED_IN_PATH, (refused) => encodeURIComponent(refused).replaceAll('.', '%2E').replaceAll('%', '~'));
+
+/** @param {string} path All that follows its first slash is one name, as in `queues/acme/mail`. Only a job has paths below it. */
+function encodePath(path) {
+  const [collection, ...rest] = path.split('/');
+  const name = rest.join('/');
+  if (collection !== 'jobs' && name.match(REFUSED_IN_PATH)) {
+    return `${collection}/${encodeURIComponent(escapeName(name))}?escapedName=true`;
+  }
+  return [collection, ...rest].map(encodeURIComponent).join('/');
+}
+
 function address(path, filter = {}) {
-  const url = new URL(path.split('/').map(encodeURIComponent).join('/'), endpoint);
+  const url = new URL(encodePath(path), endpoint);
   for (const [name, value] of Object.entries({ ...filter, store: store ?? filter.store })) {
     if (value) {
       url.searchParams.set(name, value);

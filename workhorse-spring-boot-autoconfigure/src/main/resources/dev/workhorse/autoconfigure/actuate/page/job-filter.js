@@ -23,12 +23,14 @@ function go(address) {
 
 /**
  * Reads the fields. A time that was not edited is left out, because its field has dropped the seconds.
+ * So is other unedited text, because trimming a name would select other jobs.
  * @param {HTMLFormElement} form
+ * @param {Criteria} filter
  */
-function entered(form) {
+function entered(form, filter) {
   const fields = /** @type {HTMLInputElement[]} */ ([...form.querySelectorAll('[name]')]);
   return Object.fromEntries(fields
-    .filter(({ type, value, defaultValue }) => type !== 'datetime-local' || value !== defaultValue)
+    .filter(({ name, type, value, defaultValue }) => value !== (type === 'datetime-local' ? defaultValue : filter[name]))
     .map(({ name, type, value }) => [name, type === 'datetime-local' && value ? new Date(value).toISOString() : value.trim()]));
 }
 
@@ -89,7 +91,7 @@ export function JobFilter({ filter }) {
   /** @param {Event} event */
   function submit(event) {
     event.preventDefault();
-    go(changed(filter, entered(form.current)));
+    go(changed(filter, entered(form.current, filter)));
     if (document.activeElement?.closest('.filter')) {
       toggle.current.focus();
     }
@@ -101,7 +103,7 @@ export function JobFilter({ filter }) {
    * @type {(field: string) => (choice: import('./suggest.js').Choice, edited: boolean) => void}
    */
   const choose = (field) => ({ kind, value }, edited) => go(
-    changed(filter, { ...entered(form.current), ...(edited && { [field]: undefined }), [kind]: value }));
+    changed(filter, { ...entered(form.current, filter), ...(edited && { [field]: undefined }), [kind]: value }));
 
   return html`
     <form class="job-filter" role="search" ref=${form} onSubmit=${submit}>

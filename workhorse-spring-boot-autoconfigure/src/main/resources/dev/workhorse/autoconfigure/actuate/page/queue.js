@@ -106,11 +106,9 @@ export const title = ({ name }) => `Queue ${name}`;
 
 /** @param {{ name: string }} route */
 export async function load({ name }) {
-  // A name with a slash cannot be part of a path.
-  const inPath = !name.includes('/');
-  const [queues, tuning] = await Promise.all([get('queues'), inPath ? get(`limits/${name}`) : null]);
+  const [queues, tuning] = await Promise.all([get('queues'), get(`limits/${name}`)]);
   const listed = withPauses(queues).find(({ queue }) => queue === name);
-  if (listed || !queues.capped || !inPath) {
+  if (listed || !queues.capped) {
     return { queue: listed ?? { queue: name, jobs: {}, nodes: [] }, tuning };
   }
   const queue = await get(`queues/${name}`);
@@ -132,4 +130,4 @@ export const View = ({ route: { name }, data: { queue, tuning } }) => html`
   <div class="queue-counts">
     ${STATES.map((state) => html`<a href=${link('jobs', null, state === 'retrying' ? { queue: name, retrying: 'true' } : { queue: name, state })}><b>${count(queue.jobs[state])}</b> ${state === 'retrying' ? 'to retry later' : state}</a>`)}
   </div>
-  ${tuning && html`<${Limits} queue=${name} tuning=${tuning} />`}`;
+  <${Limits} queue=${name} tuning=${tuning} />`;

@@ -52,7 +52,7 @@ public final class Router {
 	public @Nullable OperationResponseBody answer(Call call) {
 		try {
 			return OperatorCalls.<@Nullable OperationResponseBody>run(
-					() -> this.storeSelection.run(call, this::route, this::routeToAllStores));
+					() -> this.storeSelection.run(EscapedNames.resolve(call), this::route, this::routeToAllStores));
 		}
 		catch (InvalidRequestException ex) {
 			throw new InvalidEndpointRequestException(String.valueOf(ex.getMessage()), describe(ex), ex);
