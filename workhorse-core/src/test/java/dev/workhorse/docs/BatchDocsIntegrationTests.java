@@ -73,6 +73,7 @@ class BatchDocsIntegrationTests {
 		String answer = database.transaction().execute((status) -> importAll(requests));
 		assertThat(answer).isEqualTo("line 1 differs from job " + existing);
 		assertThat(database.count("job")).isEqualTo(before);
+		assertThat(this.queue.enqueueAll(requests.subList(0, 1))).singleElement().matches(EnqueueResult::isAccepted);
 	}
 
 	private String importAll(List<EnqueueRequest> requests) {

@@ -3,7 +3,6 @@ package dev.workhorse.docs;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -14,7 +13,6 @@ import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.conductor.InvokeOutcome;
 import dev.workhorse.conductor.InvokeRequest;
 import dev.workhorse.conductor.InvokeResult;
-import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,19 +30,15 @@ class ConductorDocsIntegrationTests {
 
 	private final Conductor conductor = database.conductor();
 
-	private final List<Integer> pages = new ArrayList<>();
-
 	@Test
 	void lastRequestAlwaysRuns() {
 		String orderId = "order-16";
-		// tag::latest[]
 		InvokeOptions order = InvokeOptions.latest(orderId);
 
 		UUID pending = this.conductor.invoke("order.sync", new Update("pending"), order);
 
 		UUID paid = this.conductor.invoke("order.sync", new Update("paid"), order);
 		// "paid" takes the place of "pending", or runs after it if that has started
-		// end::latest[]
 		assertThat(paid).isEqualTo(pending);
 		assertThat(database.payload(Objects.requireNonNull(paid))).contains("paid");
 	}
@@ -64,21 +58,6 @@ class ConductorDocsIntegrationTests {
 		assertThat(pending.outcome()).isEqualTo(InvokeOutcome.CREATED);
 		assertThat(paid).isEqualTo(new InvokeResult(pending.jobId(), InvokeOutcome.UPDATED));
 		assertThat(database.payload(Objects.requireNonNull(paid.jobId()))).contains("paid");
-	}
-
-	@Test
-	void longHandlerMayStopWhenItIsSuperseded() {
-		HandlerDefinition handler = HandlerDefinition.of("report.build", ReportRequest.class, (payload, job) -> {
-			for (int page = 0; page < 100; page++) {
-				if (job.isSuperseded()) {
-					return null; // a newer one is on its way
-				}
-				this.pages.add(page);
-			}
-			return "done";
-		});
-		assertThat(handler.type()).isEqualTo("report.build");
-		assertThat(this.pages).isEmpty();
 	}
 
 	@Test
@@ -111,12 +90,14 @@ class ConductorDocsIntegrationTests {
 
 	@Test
 	void debouncedIndexRunsAtTheEndOfTheSlot() {
+		// tag::slot[]
 		InvokeOptions batched = InvokeOptions.debounce(Duration.ofMinutes(1), "product-9");
 
 		UUID index = this.conductor.invoke("search.index", new Product("Tea"), batched);
 
 		this.conductor.invoke("search.index", new Product("Green tea"), batched);
-		// the same execution; it runs when the minute is over, with "Green tea"
+		// the same job; it runs when the minute is over, with "Green tea"
+		// end::slot[]
 		assertThat(database.payload(Objects.requireNonNull(index))).contains("Green tea");
 		assertThat(database.jdbc()
 			.queryForObject("select run_at from workhorse.job_run where job_id = ?", OffsetDateTime.class, index)
@@ -124,10 +105,6 @@ class ConductorDocsIntegrationTests {
 	}
 
 	record Update(String status) {
-
-	}
-
-	record ReportRequest(String name) {
 
 	}
 

@@ -31,7 +31,6 @@ class DebounceDocsIntegrationTests {
 	@Test
 	void lastRequestAlwaysRuns() {
 		String id = "product-0";
-		// tag::follow-up[]
 		EnqueueOptions debounced = EnqueueOptions
 			.debounce(Debounce.reset(id, Duration.ofSeconds(5)).scope("search-index").followUp());
 
@@ -39,7 +38,6 @@ class DebounceDocsIntegrationTests {
 
 		UUID greenTea = this.queue.enqueue("search.index", new Product(id, "Green tea"), debounced);
 		// "Green tea" takes the place of "Tea", or runs after it if that has started
-		// end::follow-up[]
 		assertThat(greenTea).isEqualTo(tea);
 		database.clock().advance(Duration.ofSeconds(5));
 		database.jdbc()

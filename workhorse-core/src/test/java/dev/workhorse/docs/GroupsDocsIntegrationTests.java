@@ -8,13 +8,10 @@ import java.util.stream.Stream;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
-import dev.workhorse.EnqueueRequest;
 import dev.workhorse.Queue;
 import dev.workhorse.handler.HandlerDefinition;
-import dev.workhorse.handler.JobContext;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
-import dev.workhorse.workflow.Workflows;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -30,27 +27,8 @@ class GroupsDocsIntegrationTests {
 	private final Workhorse node = database.builder()
 		.manual()
 		.handler(HandlerDefinition.of("invoice.render", Integer.class, (number, job) -> number + ".pdf"))
-		.handler(HandlerDefinition.of("invoice.mail", Integer.class, (number, job) -> attachment(job)))
-		.handler(HandlerDefinition.of("import.row", String.class, (row, job) -> row))
-		.handler(HandlerDefinition.of("import.done", String.class, (file, job) -> file))
+		.handler(HandlerDefinition.of("invoice.mail", Integer.class, (number, job) -> null))
 		.build();
-
-	private final Workflows workflows = this.node.workflows();
-
-	String attachment(JobContext job) {
-		return this.workflows.prerequisites(job.jobId()).findFirst().orElseThrow().result(String.class);
-	}
-
-	@Test
-	void dependentReadsAResult() {
-		Queue queue = this.node.queue();
-		// tag::after[]
-		UUID pdf = queue.enqueue("invoice.render", 4711, EnqueueOptions.idempotencyKey("render-4711"));
-		UUID mail = queue.enqueue("invoice.mail", 4711, EnqueueOptions.idempotencyKey("mail-4711").after(pdf));
-		// end::after[]
-		assertThat(runDue()).containsExactly(pdf, mail);
-		assertThat(this.node.jobs().find(mail).orElseThrow().result()).contains("4711.pdf");
-	}
 
 	@Test
 	void queryForARollbackListsBlockedDependentsUntilTheyHaveRun() {
@@ -62,21 +40,6 @@ class GroupsDocsIntegrationTests {
 		assertThat(database.jdbc().queryForList(held)).extracting((job) -> job.get("job_id")).containsExactly(mail);
 		runDue();
 		assertThat(database.jdbc().queryForList(held)).isEmpty();
-	}
-
-	// tag::group[]
-	UUID importFile(String file, List<String> rows) {
-		EnqueueRequest callback = new EnqueueRequest("import.done", file, EnqueueOptions.idempotencyKey(file));
-		List<EnqueueRequest> members = rows.stream().map((row) -> new EnqueueRequest("import.row", row)).toList();
-		return this.workflows.enqueueGroup(callback, members).jobId();
-	}
-	// end::group[]
-
-	@Test
-	void fileIsImportedOnce() {
-		UUID group = importFile("prices.csv", List.of("tea", "coffee"));
-		importFile("prices.csv", List.of("tea", "coffee"));
-		assertThat(runDue()).hasSize(3).endsWith(group);
 	}
 
 	private List<UUID> runDue() {

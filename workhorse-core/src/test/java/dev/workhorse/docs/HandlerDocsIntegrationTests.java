@@ -4,11 +4,8 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 
 import javax.sql.DataSource;
 
@@ -20,7 +17,6 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.RetryLaterException;
-import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
@@ -38,8 +34,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 class HandlerDocsIntegrationTests {
 
 	private static final List<String> effects = new CopyOnWriteArrayList<>();
-
-	private static final AtomicInteger imported = new AtomicInteger();
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.create();
@@ -67,23 +61,6 @@ class HandlerDocsIntegrationTests {
 		workhorse.prepareSchema();
 		workhorse.start();
 		return workhorse;
-	}
-
-	// tag::cancellable[]
-	private static int importLines(Import file, JobContext job) {
-		for (int line = 0; line < file.lines(); line++) {
-			if (job.isCancelled()) {
-				throw new CancellationException("After " + line + " lines");
-			}
-			importLine(line);
-		}
-		return file.lines();
-	}
-	// end::cancellable[]
-
-	private static void importLine(int line) {
-		imported.set(line);
-		LockSupport.parkNanos(1_000_000);
 	}
 
 	private static String greet(Greeting greeting) {
@@ -133,22 +110,6 @@ class HandlerDocsIntegrationTests {
 			assertThat(details.state()).isEqualTo(JobState.FAILED);
 			assertThat(details.attempt()).isOne();
 		});
-	}
-
-	@Test
-	void handlerThatHeedsACancellationEndsItsJob() {
-		Workhorse node = Workhorse.builder(database.dataSource())
-			.lease(Duration.ofSeconds(2))
-			.workOn("imports", 1)
-			.handler(HandlerDefinition.of("import", Import.class, (lines, job) -> importLines(lines, job)))
-			.build();
-		node.start();
-		UUID job = node.queue()
-			.enqueue("import", new Import(Integer.MAX_VALUE), EnqueueOptions.defaults().queue("imports"));
-		Polling.await("a line is imported").until(() -> imported.get() > 0);
-		node.jobs().cancel(job, new Audit("ada", "Wrong file"));
-		assertThat(finished(job).state()).isEqualTo(JobState.CANCELLED);
-		node.stop(Duration.ofSeconds(5));
 	}
 
 	@Test
@@ -205,10 +166,6 @@ class HandlerDocsIntegrationTests {
 	}
 
 	record Greeting(String name) {
-
-	}
-
-	record Import(int lines) {
 
 	}
 

@@ -39,7 +39,6 @@ class IdempotentEnqueueDocsIntegrationTests {
 	void repeatGetsTheOriginalJob() {
 		String delivery = "6f1c-first";
 		Push push = new Push("octo/repo", "main");
-		// tag::accept[]
 		EnqueueOptions once = EnqueueOptions.idempotency(Idempotency.key(delivery).scope("github"));
 
 		EnqueueResult first = this.queue.enqueueWithResult("github.push", push, once);
@@ -47,7 +46,6 @@ class IdempotentEnqueueDocsIntegrationTests {
 
 		EnqueueResult again = this.queue.enqueueWithResult("github.push", push, once);
 		// REPLAYED: the same job id, nothing written
-		// end::accept[]
 		assertThat(first.outcome()).isEqualTo(EnqueueOutcome.ACCEPTED);
 		assertThat(again).isEqualTo(new EnqueueResult(first.jobId(), EnqueueOutcome.REPLAYED));
 	}
@@ -82,6 +80,20 @@ class IdempotentEnqueueDocsIntegrationTests {
 			return ex;
 		}
 		throw new AssertionError("No conflict");
+	}
+
+	@Test
+	void jobTypesShareAKeyUnlessTheirScopesDiffer() {
+		this.queue.enqueue("order.ship", 4711, EnqueueOptions.idempotencyKey("order-4711"));
+		assertThatExceptionOfType(EnqueueIdempotencyConflictException.class)
+			.isThrownBy(() -> this.queue.enqueue("order.bill", 4711, EnqueueOptions.idempotencyKey("order-4711")))
+			.satisfies((ex) -> assertThat(ex.fields()).containsExactly("type"));
+		// tag::scopes[]
+		Idempotency order = Idempotency.key("order-4711");
+		UUID ship = this.queue.enqueue("order.ship", 4711, EnqueueOptions.idempotency(order.scope("shipping")));
+		UUID bill = this.queue.enqueue("order.bill", 4711, EnqueueOptions.idempotency(order.scope("billing")));
+		// end::scopes[]
+		assertThat(bill).isNotEqualTo(ship);
 	}
 
 	@Test

@@ -2,6 +2,7 @@ package dev.workhorse.docs;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 
@@ -21,6 +22,7 @@ import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.KeyExplanation;
+import dev.workhorse.operations.LiveKey;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,6 +84,18 @@ class KeysDocsIntegrationTests {
 		assertThat(next.outcome()).isEqualTo(EnqueueOutcome.ACCEPTED);
 		assertThat(find(job).state()).isEqualTo(JobState.READY);
 		assertThat(note(job)).contains("ada").contains("charged again");
+	}
+
+	@Test
+	void holderIsFoundByTheScopeOfItsKey() {
+		// tag::find[]
+		Idempotency key = Idempotency.key("order-4711").scope("tenant-7/billing");
+		UUID job = this.queue.enqueue("order.bill", 4711, EnqueueOptions.idempotency(key));
+
+		List<LiveKey> held = this.jobs.findKeys("tenant-7/billing", "order-4711");
+		// one entry, with that job's id and the time at which the key expires
+		// end::find[]
+		assertThat(held).singleElement().returns(job, LiveKey::jobId).extracting(LiveKey::expiresAt).isNotNull();
 	}
 
 	@Test

@@ -64,6 +64,12 @@ class ScheduleSpansDocsIntegrationTests {
 	}
 
 	@Test
+	void lateRunCoversTheSpanBetweenThePlannedTimes() {
+		startNodeAt("02:20");
+		assertThatSpanRuns("01:00", "02:00");
+	}
+
+	@Test
 	void runNowEndsItsSpanNowAndTheNextRunStartsThere() {
 		startNodeAt("01:20");
 		this.schedules.runNow(this.name, AUDIT);

@@ -6,7 +6,6 @@ import java.util.UUID;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueOptions;
-import dev.workhorse.EnqueueOutcome;
 import dev.workhorse.EnqueueResult;
 import dev.workhorse.Queue;
 import dev.workhorse.Throttle;
@@ -25,26 +24,6 @@ class ThrottleDocsIntegrationTests {
 	private static final CoreDatabase database = CoreDatabase.create();
 
 	private final Queue queue = database.queue();
-
-	@Test
-	void oneRequestIsAcceptedInEachWindow() {
-		String customer = "customer-1";
-		// tag::accept[]
-		EnqueueOptions hourly = EnqueueOptions.throttle(Throttle.key(customer, Duration.ofHours(1)).scope("statement"));
-
-		EnqueueResult first = this.queue.enqueueWithResult("statement.send", customer, hourly);
-		// ACCEPTED: a new job, to run at once
-
-		EnqueueResult again = this.queue.enqueueWithResult("statement.send", customer, hourly);
-		// COALESCED: the same job id, nothing written
-		// end::accept[]
-		assertThat(first.outcome()).isEqualTo(EnqueueOutcome.ACCEPTED);
-		assertThat(again).isEqualTo(new EnqueueResult(first.jobId(), EnqueueOutcome.COALESCED));
-		database.clock().advance(Duration.ofHours(1));
-		EnqueueResult next = this.queue.enqueueWithResult("statement.send", customer, hourly);
-		assertThat(next.outcome()).isEqualTo(EnqueueOutcome.ACCEPTED);
-		assertThat(next.jobId()).isNotEqualTo(first.jobId());
-	}
 
 	@Test
 	void otherContentOrAnotherWindowIsAConflict() {

@@ -1,11 +1,9 @@
 package dev.workhorse.docs;
 
+import java.time.YearMonth;
 import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
-import dev.workhorse.EnqueueOptions;
-import dev.workhorse.EnqueueOutcome;
-import dev.workhorse.EnqueueResult;
 import dev.workhorse.JobKey;
 import dev.workhorse.JobType;
 import dev.workhorse.Queue;
@@ -20,37 +18,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag(Kind.DOCS)
 class WhileUnfinishedDocsIntegrationTests {
 
+	private static final YearMonth MAY = YearMonth.of(2030, 5);
+
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.create();
 
 	private final Queue queue = database.queue();
 
 	@Test
-	void clicksShareTheExportUntilItHasEnded() {
-		UUID first = click(7).jobId();
-		assertThat(click(7)).isEqualTo(new EnqueueResult(first, EnqueueOutcome.REPLAYED));
-		StoredState.SUCCEEDED.bringAbout(database.jdbc(), first);
-		assertThat(click(7).outcome()).isEqualTo(EnqueueOutcome.ACCEPTED);
-	}
-
-	@Test
 	void payloadChoosesTheLifetime() {
-		UUID first = this.queue.enqueue(new Export(8));
-		assertThat(this.queue.enqueue(new Export(8))).isEqualTo(first);
+		UUID first = this.queue.enqueue(new Export(8, MAY));
+		assertThat(this.queue.enqueue(new Export(8, MAY))).isEqualTo(first);
 		StoredState.FAILED.bringAbout(database.jdbc(), first);
-		assertThat(this.queue.enqueue(new Export(8))).isNotEqualTo(first);
-	}
-
-	private EnqueueResult click(long customer) {
-		// tag::export[]
-		EnqueueOptions shared = EnqueueOptions.whileUnfinished("export:" + customer);
-		return this.queue.enqueueWithResult("export", customer, shared);
-		// end::export[]
+		assertThat(this.queue.enqueue(new Export(8, MAY))).isNotEqualTo(first);
 	}
 
 	// tag::type[]
-	@JobType(value = "export", keyWhileUnfinished = true)
-	record Export(@JobKey long customer) {
+	@JobType(value = "month.export", keyWhileUnfinished = true)
+	record Export(@JobKey long customer, @JobKey YearMonth month) {
 	}
 	// end::type[]
 

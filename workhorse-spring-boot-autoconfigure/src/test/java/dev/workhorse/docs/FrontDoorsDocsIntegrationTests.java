@@ -14,12 +14,15 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -108,10 +111,15 @@ class FrontDoorsDocsIntegrationTests {
 	}
 
 	@Test
-	void deliveryThatComesAgainWithOtherContentIsRefused() {
-		assertThat(deliver("c0ffee")).hasStatusOk();
-		assertThat(deliver("c0ffee")).hasStatusOk();
+	@ExtendWith(OutputCaptureExtension.class)
+	void deliveryIsReplayedOrRefusedUntilItsKeyExpires(CapturedOutput output) {
+		assertThat(deliver("c0ffee")).bodyJson().extractingPath("outcome").isEqualTo("ACCEPTED");
+		assertThat(deliver("c0ffee")).bodyJson().extractingPath("outcome").isEqualTo("REPLAYED");
 		assertThat(deliver("decaf")).hasStatus(409);
+		assertThat(output).contains("for a different request: [payload] differ, in the payload at [/after]");
+		letKeysExpire("github.push");
+		assertThat(deliver("c0ffee")).hasStatusOk();
+		assertThat(countJobs("github.push")).isEqualTo(2);
 	}
 
 	private static MvcTestResult deliver(String commit) {

@@ -30,6 +30,7 @@ class GitHubWebhooks {
 		this.queue = queue;
 	}
 
+	// tag::accept[]
 	@PostMapping("/webhooks/github")
 	EnqueueResult receive(@RequestHeader("X-GitHub-Delivery") String delivery, @RequestBody Push push) {
 		// hold the key for longer than the sender can redeliver
@@ -42,13 +43,18 @@ class GitHubWebhooks {
 		logger.info("Building {} at {}", push.ref(), push.after());
 	}
 
+	// end::accept[]
+	// tag::conflict[]
 	@ExceptionHandler
 	ProblemDetail refuse(EnqueueIdempotencyConflictException ex) {
 		logger.warn("A delivery came again with other content: {}", ex.getMessage());
 		return ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, "This delivery was accepted with other content.");
 	}
+	// end::conflict[]
 
+	// tag::accept[]
 	record Push(String ref, String after) {
 	}
+	// end::accept[]
 
 }

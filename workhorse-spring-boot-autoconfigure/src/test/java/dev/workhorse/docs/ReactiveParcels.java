@@ -35,12 +35,12 @@ class ReactiveParcels {
 	@JobType("parcel.book")
 	record Parcel(@JobKey long id) {
 	}
-	// end::reactive[]
 
 	@JobHandler
 	void book(Parcel parcel) {
 		this.carrier.book("parcel-" + parcel.id()).block(Duration.ofSeconds(30));
 	}
+	// end::reactive[]
 
 	interface Carrier {
 

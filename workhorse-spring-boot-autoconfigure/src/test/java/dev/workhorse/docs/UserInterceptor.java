@@ -29,6 +29,7 @@ class UserInterceptor implements WorkhorseInterceptor {
 		this.users = users;
 	}
 
+	// tag::user[]
 	@Override
 	public <T> T aroundEnqueue(EnqueueCall call, Supplier<T> proceed) {
 		Authentication user = SecurityContextHolder.getContext().getAuthentication();
@@ -48,5 +49,6 @@ class UserInterceptor implements WorkhorseInterceptor {
 		}
 		return proceed.call();
 	}
+	// end::user[]
 
 }

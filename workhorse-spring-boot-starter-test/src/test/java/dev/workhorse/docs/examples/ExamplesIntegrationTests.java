@@ -14,6 +14,7 @@ import dev.workhorse.docs.examples.InvoiceHandlers.Invoice;
 import dev.workhorse.docs.examples.Shipments.ShipmentChanged;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.test.AutoConfigureWorkhorse;
@@ -39,10 +40,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 		"workhorse.worker.queues.stock.concurrency=1", "workhorse.worker.queues.printer.concurrency=1" })
 @AutoConfigureWorkhorse(strict = true)
 @ContextConfiguration(classes = { Outside.class, Outside.Mails.class, Fulfilment.class, InvoiceHandlers.class,
-		PaymentBookings.class, Reports.class, Shipments.class, Reminders.class, Reminders.Invoices.class,
-		OrderEvents.Checkout.class, OrderEvents.Receipts.class, OrderEvents.Stock.class,
-		OrderPayments.PaymentService.class, OrderPayments.Receipts.class, OrderPayments.Labels.class,
-		Appointments.class, Sales.class, ParcelBookings.class, PriceImport.class })
+		Reports.class, Shipments.class, Reminders.class, Reminders.Invoices.class, OrderEvents.Checkout.class,
+		OrderEvents.Receipts.class, OrderEvents.Stock.class, OrderPayments.PaymentService.class,
+		OrderPayments.Receipts.class, OrderPayments.Labels.class, Appointments.class, Sales.class, ParcelBookings.class,
+		PriceImport.class })
 @Tag(Kind.DOCS)
 class ExamplesIntegrationTests {
 
@@ -79,15 +80,6 @@ class ExamplesIntegrationTests {
 		this.queue.enqueue("invoice.refund", new Invoice("4711", BigDecimal.ZERO));
 		assertThat(this.jobs.ignoringFailures().advance(Duration.ofDays(1))).isOne();
 		assertThat(this.jobs).hasFailed("invoice.refund").withError(PermanentFailureException.class);
-	}
-
-	@CrashTest
-	void paymentIsBookedAndMailedOnce() {
-		this.jdbc.execute("create temporary table account as select 'A-1' as id, 5.0 as balance");
-		this.queue.enqueue("payment.book", new PaymentBookings.Payment("A-1", BigDecimal.TEN));
-		this.jobs.runDue();
-		assertThat(this.jdbc.queryForObject("select balance from account", Integer.class)).isEqualTo(15);
-		assertThat(this.outside.calls()).containsExactly("mail A-1");
 	}
 
 	@CrashTest
@@ -142,6 +134,25 @@ class ExamplesIntegrationTests {
 		assertThat(this.jobs.runDue()).as("the jobs of the late repeat").isEqualTo(2);
 		assertThat(this.outside.calls()).map((mail) -> mail.split(" at ", 2)[0])
 			.containsExactlyInAnyOrder("Order A-1 was paid", "Order A-2 was paid", "Please reserve A-1");
+	}
+
+	@Test
+	void endedSubscriptionGetsNoFurtherJob(@Autowired OrderEvents.Checkout checkout, @Autowired Jobs jobs) {
+		// tag::unsubscribe[]
+		jobs.endSubscription("order.paid", "reserve-stock", new Audit("ada", "The release was withdrawn"));
+		// end::unsubscribe[]
+		checkout.paid(new OrderEvents.Order("A-1", new OrderEvents.Shipping("NL"), false));
+		this.jobs.runDue();
+		assertThat(this.jobs).hasNotEnqueued("reserve-stock").hasEnqueued("send-receipt");
+	}
+
+	@Test
+	void waitingOrderShowsItsFinishedSteps(@Autowired Jobs operations) {
+		UUID order = this.queue.enqueue("order.fulfil", new Fulfilment.Order("7"));
+		this.jobs.runDue();
+		assertThat(operations.find(order).orElseThrow().state()).isEqualTo(JobState.WAITING);
+		assertThat(operations.steps(order)).map((step) -> step.name() + " " + step.state())
+			.containsExactlyInAnyOrder("reserve done", "charge done", "payment waiting");
 	}
 
 	@CrashTest

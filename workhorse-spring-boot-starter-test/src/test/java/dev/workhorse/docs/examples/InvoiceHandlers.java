@@ -25,8 +25,8 @@ class InvoiceHandlers {
 		// the same id at every attempt, so the provider charges once
 		return this.payments.charge(job.jobId(), invoice.amount());
 	}
-	// end::handler[]
 
+	// end::handler[]
 	// tag::attributes[]
 	@JobHandler(value = "invoice.mail", maxAttempts = 10, retryPolicy = "exponential:PT1S:PT1H")
 	void mail(Invoice invoice, JobContext job) {
@@ -52,10 +52,12 @@ class InvoiceHandlers {
 	}
 	// end::exceptions[]
 
+	// tag::handler[]
 	record Invoice(String number, BigDecimal amount) {
 	}
 
 	record Receipt(String reference) {
 	}
+	// end::handler[]
 
 }

@@ -27,6 +27,7 @@ class OrderPayments {
 			this.events = events;
 		}
 
+		// tag::publish[]
 		@Transactional
 		void pay(String orderId, BigDecimal amount) {
 			String insert = "insert into payment (order_id, amount) values (?, ?) on conflict do nothing";
@@ -35,6 +36,7 @@ class OrderPayments {
 				this.events.publishEvent(new OrderPaid(orderId, amount));
 			}
 		}
+		// end::publish[]
 
 	}
 

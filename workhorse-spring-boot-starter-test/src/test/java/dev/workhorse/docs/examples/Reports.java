@@ -44,10 +44,8 @@ class Reports {
 	@Transactional
 	void request(long customerId, YearMonth month) {
 		this.queue.enqueue(new SendReport(customerId, month));
-		// tag::later[]
 		String key = "report-reminder-" + customerId + "-" + month;
 		this.queue.enqueue("report.remind", customerId, EnqueueOptions.idempotencyKey(key).delay(Duration.ofDays(1)));
-		// end::later[]
 	}
 
 	@JobHandler
