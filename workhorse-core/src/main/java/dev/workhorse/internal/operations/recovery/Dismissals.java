@@ -2,6 +2,7 @@ package dev.workhorse.internal.operations.recovery;
 
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 import dev.workhorse.internal.sql.AuditValues;
 import dev.workhorse.internal.sql.SchemaJdbc;
@@ -39,11 +40,17 @@ public final class Dismissals {
 	}
 
 	/**
-	 * Lock a job against retries, redrives, dismissals and erasures until the session's
-	 * transaction ends.
+	 * Lock a job and some of its relatives against retries, redrives, dismissals and
+	 * erasures until the session's transaction ends.
+	 * @param relatives finds the relatives, once the job is locked
+	 * @return the relatives
 	 */
-	public void lock(Session session, UUID jobId) {
-		RecoveryLock.runWithJobsLocked(session, List.of(jobId), (lock) -> jobId);
+	public List<UUID> lock(Session session, UUID jobId, Supplier<List<UUID>> relatives) {
+		return RecoveryLock.runWithJobsLocked(session, List.of(jobId), (lock) -> {
+			List<UUID> found = relatives.get();
+			lock.lockMoreJobs(found);
+			return found;
+		});
 	}
 
 	private static int dismissLocked(SchemaJdbc jdbc, List<UUID> jobIds, Audit audit) {

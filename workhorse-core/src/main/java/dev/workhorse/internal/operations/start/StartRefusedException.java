@@ -6,6 +6,10 @@ package dev.workhorse.internal.operations.start;
  */
 public final class StartRefusedException extends RuntimeException {
 
+	StartRefusedException(String message) {
+		super(message);
+	}
+
 	StartRefusedException(RuntimeException cause) {
 		super(cause.getMessage(), cause);
 	}

@@ -1,9 +1,9 @@
 -- Reads the job that an operator copies. Returns no row if the job was erased or removed.
--- Locks: none. The caller has locked the job and its ancestors.
+-- Locks: none.
 -- Indexes: job_pk, job_outcome_pk, job_event_pk, job_failure_pk.
 select
-  job.id, job.queue, job.concurrency_key, job.tags, job.trace_context, outcome.state = 'failed' as failed,
-  outcome.dismissed,
+  job.id, job.queue, job.concurrency_key, job.tags, job.trace_context, job.priority, job.options,
+  outcome.state = 'failed' as failed, outcome.dismissed,
   case when outcome.state = 'failed' then workhorse.stand_in(workhorse.successor(job.id)) end as successor_id,
   case when outcome.state = 'failed' then workhorse.recovery_obstacle(job.id, false) end as obstacle
 from workhorse.job
