@@ -437,7 +437,11 @@ class NewJobIntegrationTests {
 			invoice.capture | payload | {"invoice": 1.5, "amount": 1} | 'payload.invoice' must be a whole number
 			invoice.capture | reason | none | 'payload' must be an object
 			reindex | requestId | | 'requestId' is required
-			reindex | queue | other | 'queue' is not supported
+			reindex | queue | other | takes 'reindex' from it. Choose one of: default, mail
+			reindex | queue | `` | 'queue'
+			reindex | concurrencyKey | `` | 'concurrencyKey'
+			reindex | context | acme | 'context' is not supported
+			reindex | keepOptions | true | 'keepOptions' needs 'copyOf'
 			reindex | onlyIfDeadLetter | true | 'onlyIfDeadLetter' needs 'copyOf'
 			reindex | copyOf | 0-0-0-0-0 | 'copyOf' must be the id of a stored job
 			payment | payload | "DE02" | add the type to management.endpoint.workhorse.startable-types
@@ -447,6 +451,16 @@ class NewJobIntegrationTests {
 		List<UUID> before = StartableShop.ids(jobs);
 		assertThat(start(type, member, value).refusal()).contains(cause).doesNotContain("secret");
 		assertThat(StartableShop.ids(jobs)).isEqualTo(before);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "queue", "concurrencyKey" })
+	void onlyANewJobMayChoose(String member) {
+		UUID job = await(start("reindex", member, "mail").job("created"), JobState.SUCCEEDED).id();
+		assertThat(get("/reindex?copyOf=" + job).members().findValuesAsText(member)).containsExactly("mail");
+		assertThat(start("reindex", "requestId", job, "copyOf", job, member, "default").refusal())
+			.startsWith("'%s' cannot be changed in a copy".formatted(member));
+		start("reindex", "requestId", job, "copyOf", job).job("created");
 	}
 
 	@Test

@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
+import dev.workhorse.Debounce;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
+import dev.workhorse.RetryPolicy;
 import dev.workhorse.autoconfigure.actuate.StartableShop.Capture;
 import dev.workhorse.autoconfigure.actuate.StartableShop.Mail;
 import dev.workhorse.operations.Audit;
@@ -21,6 +23,7 @@ import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.slf4j.MDC;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,7 +35,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class NewJobPageIntegrationTests {
 
 	@RegisterExtension
-	static final PageFixture page = new PageFixture(StartableShop.class, StartableShop.TYPES);
+	static final PageFixture page = new PageFixture(StartableShop.class, StartableShop.TYPES,
+			"workhorse.context.mdc=tenant,user", "workhorse.worker.queues.provider.ordered=true");
 
 	private static final Audit BOB = new Audit("bob", "on call");
 
@@ -187,6 +191,142 @@ class NewJobPageIntegrationTests {
 		assertThat(this.browser.awaitText("its payload is masked for you")).doesNotContain("4111-1111",
 				"Start the copy");
 		expectRefusedRequest();
+	}
+
+	@Test
+	void largeMailIsCopiedUneditedOrShortened() throws Exception {
+		// Fewer characters than a request may have bytes.
+		Mail mail = new Mail("grace@example.com", ("ä".repeat(69) + "\n").repeat(500), null, null, null);
+		JobDetails original = await(this.queue.enqueue(mail), JobState.SUCCEEDED);
+		copy(original.id());
+		confirm("Start the copy");
+		assertThat(startedJob("The copy was started.").payload()).isEqualTo(original.payload());
+
+		copy(original.id());
+		type("to", "alan@example.com");
+		confirm("Start the copy");
+		this.browser.awaitText("Shorten it, or go back and copy the job without edits");
+		type("text", "Hello");
+		activate("Start the copy");
+		assertThat(startedJob("The copy was started.").payload()).contains("alan@", "Hello");
+	}
+
+	@Test
+	void copyHasThePayloadThatWasShownEvenIfALaterRequestHasReplacedIt() throws Exception {
+		EnqueueOptions debounced = EnqueueOptions.debounce(Debounce.reset("shown", Duration.ofDays(1)));
+		UUID original = this.queue.enqueue(Mail.to("grace@example.com"), debounced);
+		copy(original);
+		this.browser.awaitText("Start the copy");
+		assertThat(this.queue.enqueue(Mail.to("alan@example.com"), debounced)).isEqualTo(original);
+		confirm("Start the copy");
+		assertThat(startedJob("The copy was started.").payload()).contains("grace@");
+	}
+
+	@Test
+	void copyShowsWhatItKeepsAndThatItRunsLast() throws Exception {
+		MDC.setContextMap(Map.of("tenant", "acme", "user", "hopper"));
+		UUID original;
+		try {
+			original = this.queue.enqueue(new Capture(20, BigDecimal.valueOf(-1)),
+					EnqueueOptions.defaults()
+						.queue("provider")
+						.concurrencyKey("secret-7")
+						.maxAttempts(1)
+						.retryPolicy(RetryPolicy.fixed(Duration.ofSeconds(90)))
+						.executionTimeout(Duration.ofMinutes(2)));
+		}
+		finally {
+			MDC.clear();
+		}
+		copy(await(original, JobState.FAILED).id());
+		assertThat(this.browser.awaitText("the job runs last"))
+			.containsIgnoringWhitespaces("queue provider concurrency key ******", "mdc.tenant acme mdc.user ******",
+					"attempts 1 retry policy fixed:1m30s timeout 2m")
+			.doesNotContain("secret-7", "hopper", "at once", "traceparent", "Dependents");
+		inspect("copy-kept");
+		type("amount", "1");
+		confirm("Start the copy");
+		assertThat(startedJob("The copy was started").maxAttempts()).isOne();
+	}
+
+	@Test
+	void deadLetterLinksItsCopyAndRunsAgainAfterAWarning() throws Exception {
+		UUID letter = deadLetter(30);
+		copy(letter);
+		type("invoice", "31");
+		type("amount", "1");
+		confirm("Start the copy");
+		String copy = startedJob("The copy was started").id().toString();
+		activate("was replaced by a copy");
+		this.browser.awaitText(copy);
+		for (String action : List.of("Copy…", "Start over…", "Run again…")) {
+			open("job/" + letter);
+			this.browser.awaitText("Replaced by the copy " + copy.substring(24));
+			activate(action);
+			this.browser.awaitText("The copy %s has already replaced this job".formatted(copy.substring(24)));
+		}
+		inspect("copied-run-again");
+		confirm("Run again");
+		this.browser.awaitText("The job will run again.");
+	}
+
+	@Test
+	void newJobWaitsInThePausedQueueOfItsSchedule() throws Exception {
+		this.jobs.pause("provider", BOB);
+		try {
+			newJob("sync");
+			assertThat(this.browser.awaitText("The queue is paused")).contains("runs out of order", "has no context");
+			type("Concurrency key", "acme");
+			this.browser.awaitText("the job runs last");
+			inspect("new-job-queue");
+			confirm("Start the job");
+			this.browser.awaitText("The job was started.");
+			assertThat(await(startedJobs().get(0), JobState.READY).queue()).isEqualTo("provider");
+			copy(startedJobs().get(0));
+			assertThat(this.browser.awaitText("the job will wait")).containsIgnoringWhitespaces("concurrency key acme");
+
+			newJob("sync");
+			this.browser.choose("Queue", "default");
+			confirm("Start the job");
+			assertThat(startedJob("The job was started.").queue()).isEqualTo("default");
+		}
+		finally {
+			this.jobs.resume("provider");
+		}
+	}
+
+	@Test
+	void copySaysThatNoWorkerServesItsQueue() throws Exception {
+		copy(this.queue.enqueue(Mail.to("grace@example.com"), EnqueueOptions.defaults().queue("retired")));
+		assertThat(this.browser.awaitText("Start the copy"))
+			.contains("No running worker takes this type from the queue");
+	}
+
+	@Test
+	void copySaysWhatBecomesOfChildrenAndDependents() throws Exception {
+		UUID order = this.queue.enqueue("order", 40);
+		this.queue.enqueue("payment", "DE02", EnqueueOptions.defaults().after(order));
+		copy(await(order, JobState.FAILED).id());
+		assertThat(this.browser.awaitText("Start the copy"))
+			.contains("Its failed children will be dismissed", "Unfinished children of the original keep running",
+					"Dependents follow the copy only if")
+			.containsIgnoringWhitespaces("attempts 1");
+	}
+
+	@Test
+	void formOfAnOlderNodeIsNotOfferedBecauseItsCopyWouldLoseTheOptions() throws Exception {
+		open("job/" + deadLetter(50));
+		this.browser.awaitText("Copy…");
+		this.browser.run("""
+				var upgraded = fetch;
+				fetch = async (url, options) => String(url).includes('/new-jobs/')
+				  ? Response.json({ schema: {}, payload: '1' }) : upgraded(url, options); 0""");
+		activate("Copy…");
+		assertThat(this.browser.awaitText("Try again when the upgrade is complete")).doesNotContain("Start the copy");
+		this.browser.run("fetch = upgraded; 0");
+		activate("Go back");
+		activate("Copy…");
+		this.browser.awaitText("Start the copy");
 	}
 
 	private UUID deadLetter(long invoice) {

@@ -9,6 +9,7 @@ import java.util.UUID;
 
 import dev.workhorse.JobKey;
 import dev.workhorse.JobType;
+import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.operations.JobDetails;
@@ -16,6 +17,7 @@ import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.JobSummary;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.recurring.Recurring;
 import dev.workhorse.testsupport.Polling;
 import jakarta.validation.constraints.Email;
 import jakarta.validation.constraints.NotNull;
@@ -37,15 +39,15 @@ import org.springframework.util.Assert;
 class StartableShop {
 
 	static final String TYPES = "management.endpoint.workhorse.startable-types="
-			+ "mail.send,invoice.capture,reindex,export,backfill,print,elsewhere,misspelled";
+			+ "mail.send,invoice.capture,reindex,export,backfill,print,sync,order,elsewhere,misspelled";
 
 	/**
-	 * Masks card numbers, and error messages that mention a secret.
+	 * Masks card numbers, users, and error messages that mention a secret.
 	 */
 	@Bean
 	SanitizingFunction secrets() {
-		return (data) -> (data.getKey().equals("payload.card") || String.valueOf(data.getValue()).contains("secret"))
-				? data.withSanitizedValue() : data;
+		return (data) -> (List.of("payload.card", "context.mdc.user").contains(data.getKey())
+				|| String.valueOf(data.getValue()).contains("secret")) ? data.withSanitizedValue() : data;
 	}
 
 	@Bean
@@ -90,6 +92,18 @@ class StartableShop {
 
 		@JobHandler("print")
 		void print(Print print) {
+		}
+
+		@JobHandler("sync")
+		@Recurring(every = "1d", from = "2099-01-01T00:00:00Z", queue = "provider")
+		void sync() {
+		}
+
+		@JobHandler(value = "order", maxAttempts = 1)
+		void order(Long invoice, JobContext job) {
+			job.invokeChild("ship", "unhandled", invoice);
+			job.invokeChild("capture", "invoice.capture", new Capture(invoice, BigDecimal.valueOf(-1)));
+			job.awaitChild("capture", Object.class);
 		}
 
 		@JobHandler("payment")

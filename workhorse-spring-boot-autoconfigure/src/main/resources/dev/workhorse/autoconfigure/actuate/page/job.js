@@ -61,7 +61,9 @@ export const View = ({ data: job }) => html`
 
 const hasOwnSection = ({ kind }, job) => kind === 'signal' && job.signalWait;
 
-function stands({ state, holds, node, attempt, maxAttempts, runAt, startedAt, finishedAt, redrivenAs, newerJob, dismissed, spans }) {
+const latestCopy = (timeline) => timeline.findLast(({ kind }) => kind === 'replaced-by-copy')?.reason;
+
+function stands({ state, holds, node, attempt, maxAttempts, runAt, startedAt, finishedAt, redrivenAs, newerJob, dismissed, spans, timeline }) {
   // A job that has waited starts again, so its last start would understate the attempt.
   const resumed = spans.some((span) => span.ending === 'suspended' && span.attempt === attempt);
   const after = finishedAt && startedAt && !resumed ? ` after ${duration(Date.parse(finishedAt) - Date.parse(startedAt))}` : '';
@@ -80,6 +82,9 @@ function stands({ state, holds, node, attempt, maxAttempts, runAt, startedAt, fi
   }
   if (redrivenAs.length) {
     return html`It failed permanently and <${JobLink} id=${redrivenAs.at(-1)}>was started over<//>.`;
+  }
+  if (dismissed && latestCopy(timeline)) {
+    return html`It failed permanently and <${JobLink} id=${latestCopy(timeline)}>was replaced by a copy<//>.`;
   }
   return html`It failed permanently at <${Time} at=${finishedAt} />, after ${attempt} of ${maxAttempts} attempts${dismissed && ', and was dismissed'}.`;
 }
@@ -119,11 +124,12 @@ function Actions({ job }) {
   const mayRun = isOpen && !awaitsFailureJob(job) && !(failureOf && dismissed);
   const errorType = errors.at(-1)?.type && errorLabel({ errorType: errors.at(-1).type, cause: failedAttempts.at(-1)?.cause });
   const isLive = ['scheduled', 'ready', 'running', 'waiting'].includes(state);
+  const copy = latestCopy(job.timeline);
   const ending = html`<${ConsequencesFor} action="cancel" id=${id} />`;
   return html`
     <div class="buttons">
-      ${mayRun && !compensated && html`<${RunAgain} run=${recover} id=${id} />`}
-      ${mayRun && html`<${StartOver} run=${recover} />`}
+      ${mayRun && !compensated && html`<${RunAgain} run=${recover} id=${id} copy=${copy} />`}
+      ${mayRun && html`<${StartOver} run=${recover} copy=${copy} />`}
       ${isOpen && !dismissed && html`<${Dismiss} run=${recover} final=${Boolean(failureOf)} />`}
       ${(state === 'scheduled' || state === 'waiting') && html`<${Act} label="Run now…" title="Run the job now?" confirm="Run now"
         text="Skips its delay or sleep. It still has to wait for events, signals, other jobs and queue limits." run=${run('run-now')} />`}
@@ -132,7 +138,7 @@ function Actions({ job }) {
         text=${state === 'running' ? 'Its handler is asked to stop.' : 'It will not run.'} fields=${ending} run=${run('cancel')} />`}
       ${state === 'running' && html`<${Act} danger label="Interrupt…" title="Cancel the job and interrupt its handler?" confirm="Interrupt"
         text="This interrupts the handler’s thread." fields=${ending} run=${run('cancel', { interrupt: true })} />`}
-      ${!job.erasure && !failureOf && !(state === 'failed' && !isOpen) && html`<${Copy} job=${job} />`}
+      ${!job.erasure && !failureOf && !(state === 'failed' && !isOpen) && html`<${Copy} job=${job} copy=${copy} />`}
       <${WorkflowLink} job=${job} />
       ${state === 'failed' && errorType && html`<a class="button" href=${link('failed', null, { type, errorType })}>Same error</a>`}
       ${!job.erasure && html`<${BulkButton} action="erase" filter=${{ ids: id }} />`}

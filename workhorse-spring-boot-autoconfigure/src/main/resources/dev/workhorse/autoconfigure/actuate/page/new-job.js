@@ -7,9 +7,14 @@ import { Failure, openDialog } from './dialog.js';
 import { JobLink, State, Time } from './parts.js';
 import { PayloadForm, refusal } from './payload-form.js';
 import { jobAddress } from './route.js';
+import { CopySettings, NewJobSettings } from './start-settings.js';
+import { indented } from './stored-payload.js';
 
-/** @typedef {{ id: string, type: string, queue: string, state: string, tags: string[], createdAt: string, dismissed?: boolean }} Job */
-/** @typedef {{ type: string, requestId: string, original?: Job }} Request */
+/**
+ * @typedef {{ id: string, type: string, state: string, createdAt: string, dismissed?: boolean, maxAttempts: number,
+ *   children: { counts: Record<string, number> }, links: { dependents: unknown[] } }} Job
+ */
+/** @typedef {{ type: string, requestId: string, original?: Job, stored?: string }} Request */
 
 /** @type {Record<string, string>} */
 const REFUSALS = {
@@ -19,7 +24,11 @@ const REFUSALS = {
   erased: 'the job was erased or removed meanwhile',
 };
 
+const OLDER_NODE = 'A node of an older version has answered. Try again when the upgrade is complete.';
+
 const LIVE_STATES = ['scheduled', 'ready', 'running', 'waiting'];
+
+const MAX_BODY_BYTES = 64 * 1024;
 
 // crypto.randomUUID() is missing on a page without HTTPS.
 const newRequestId = () => crypto.getRandomValues(new Uint32Array(4)).join('-');
@@ -32,6 +41,10 @@ const isDeadLetter = (job) => job?.state === 'failed' && !job.dismissed;
  * @param {{ id: string, children?: unknown }} props
  */
 const OtherJob = ({ id, children }) => html`<a href=${jobAddress(id)} target="_blank">${children}</a>`;
+
+/** @param {{ copy?: string, children?: unknown }} props */
+export const AlreadyCopied = ({ copy, children }) => copy && html`
+  <p class="warning">The <${OtherJob} id=${copy}>copy <code>${copy.slice(-12)}</code><//> has already replaced this job. ${children}</p>`;
 
 /** @param {{ owner: Job }} props */
 const HeldKey = ({ owner }) => html`
@@ -60,13 +73,29 @@ async function explain(outcome, jobId) {
 }
 
 /**
- * @param {Request} request
- * @param {Record<string, string>} fields the payload, the audit, and the job whose key to release
+ * Leaves an unedited payload out of a body that is too large, so that the server takes the stored one. A smaller payload is
+ * always sent, because a later request may have replaced the stored one since it was shown.
+ * @param {Record<string, unknown>} body
+ * @param {string} [stored]
  */
-async function start({ type, requestId, original }, fields) {
-  const { outcome, jobId } = await post(`new-jobs/${type}`, {
-    action: 'start', requestId, copyOf: original?.id, onlyIfDeadLetter: isDeadLetter(original), ...fields,
-  });
+function withinBound(body, stored) {
+  if (!stored || new Blob([JSON.stringify(body)]).size <= MAX_BODY_BYTES) {
+    return body;
+  }
+  if (body.payload !== indented(stored)) {
+    throw refusal('An edited payload must fit into a request of 64 KiB. Shorten it, or go back and copy the job without edits.');
+  }
+  return { ...body, payload: undefined };
+}
+
+/**
+ * @param {Request} request
+ * @param {Record<string, string>} fields the payload, the settings of a new job, the audit, and the job whose key to release
+ */
+async function start({ type, requestId, original, stored }, fields) {
+  const { outcome, jobId } = await post(`new-jobs/${type}`, withinBound({
+    action: 'start', requestId, copyOf: original?.id, onlyIfDeadLetter: isDeadLetter(original), keepOptions: Boolean(original), ...fields,
+  }, stored));
   if (outcome !== 'created' && outcome !== 'repeated') {
     throw await explain(outcome, jobId);
   }
@@ -78,6 +107,20 @@ const NoForm = ({ error, close, children }) => html`
   ${error ? html`<${Failure} error=${error} />` : children ?? html`<p>Loading…</p>`}
   <div class="buttons"><button onClick=${close}>Go back</button></div>`;
 
+/** @param {{ original: Job }} props */
+function CopyWarning({ original }) {
+  const { state, children: { counts }, links } = original;
+  const sentences = [
+    'The copy runs every step, so payments, emails and other effects will happen again.',
+    isDeadLetter(original) && 'The failed job will be dismissed.',
+    counts.failed > 0 && (state === 'failed' ? 'Its failed children will be dismissed.' : 'The failed children of the original are not dismissed.'),
+    state === 'failed' && links.dependents.length > 0 && 'Dependents follow the copy only if it takes over the key.',
+    LIVE_STATES.includes(state) && 'The original has not finished, and is not cancelled.',
+    LIVE_STATES.some((live) => counts[live] > 0) && 'Unfinished children of the original keep running.',
+  ];
+  return html`<p class="warning">${sentences.filter(Boolean).join(' ')}</p>`;
+}
+
 /** @param {{ type: string, original?: Job, leavesFocus?: boolean, close: () => void }} props */
 function StartForm({ type, original, leavesFocus, close }) {
   // All attempts from one form share an id, so that a double click or a retry starts one job.
@@ -85,20 +128,16 @@ function StartForm({ type, original, leavesFocus, close }) {
   const [form, setForm] = useState();
   const [error, setError] = useState();
   useEffect(() => {
-    get(`new-jobs/${type}`, { copyOf: original?.id }).then(setForm, setError);
+    get(`new-jobs/${type}`, { copyOf: original?.id }).then((found) => (found.queues ? setForm(found) : setError(refusal(OLDER_NODE))), setError);
   }, []);
   return !form ? html`<${NoForm} error=${error} close=${close} />` : html`
-    ${original && html`
-      <p class="warning">
-        The copy runs every step, so payments, emails and other effects will happen again.
-        ${' '}It starts at once, without a parent or prerequisites.
-        ${' '}Only if it takes over the key of a failed job does it replace that job for its dependents.
-        ${isDeadLetter(original) && ' The failed job will be dismissed.'}
-        ${LIVE_STATES.includes(original.state) && ' The original has not finished, and is not cancelled.'}
-      </p>`}
+    ${original && html`<${CopyWarning} original=${original} />`}
     <${PayloadForm} schema=${form.schema} stored=${form.payload} label="Payload" close=${close} leavesFocus=${leavesFocus} mayBeEmpty
-      send=${(/** @type {Record<string, string>} */ fields) => start({ type, requestId, original }, fields)}
-      hint="Recorded in the timeline of the new job." confirm=${original ? 'Start the copy' : 'Start the job'} working="Starting…" />`;
+      send=${(/** @type {Record<string, string>} */ fields) => start({ type, requestId, original, stored: form.payload }, fields)}
+      hint="Recorded in the timeline of the new job." confirm=${original ? 'Start the copy' : 'Start the job'} working="Starting…">
+      ${original ? html`<${CopySettings} queue=${form.queues[0]} kept=${form.kept} attempts=${original.maxAttempts} />`
+        : html`<${NewJobSettings} preset=${form.queue} queues=${form.queues} />`}
+    <//>`;
 }
 
 /** @param {{ close: () => void }} props */
@@ -119,7 +158,7 @@ function NewJobDialog({ close }) {
       ${types?.length > 1 && html`
         <label>Job type
           <select ref=${select} value=${type} onChange=${(/** @type {{ target: HTMLSelectElement }} */ { target }) => choose(target.value)}>
-            <option value="">Choose…</option>${types.map((/** @type {string} */ each) => html`<option>${each}</option>`)}
+            <option value="">Choose…</option>${types.map((/** @type {string} */ each) => html`<option value=${each}>${each}</option>`)}
           </select>
         </label>`}
       ${type ? html`<${StartForm} key=${type} type=${type} leavesFocus=${types.length > 1} close=${close} />` : html`
@@ -128,17 +167,17 @@ function NewJobDialog({ close }) {
     </div>`;
 }
 
-/** @param {{ job: Job, close: () => void }} props */
-const CopyDialog = ({ job, close }) => html`
+/** @param {{ job: Job, copy?: string, close: () => void }} props */
+const CopyDialog = ({ job, copy, close }) => html`
   <div class="answer">
     <h2 id="dialog-title">Copy ${job.type}</h2>
-    <p class="details">In the queue ${job.queue}${job.tags.map((tag) => html` <span class="tag">${tag}</span>`)}</p>
+    <${AlreadyCopied} copy=${copy} />
     <${StartForm} type=${job.type} original=${job} close=${close} />
   </div>`;
 
 export const NewJob = () => mayAct && html`
   <button class="new-job" onClick=${() => openDialog((close) => html`<${NewJobDialog} close=${close} />`)}>New job…</button>`;
 
-/** @param {{ job: Job }} props */
-export const Copy = ({ job }) => mayAct && html`
-  <button onClick=${() => openDialog((close) => html`<${CopyDialog} job=${job} close=${close} />`)}>Copy…</button>`;
+/** @param {{ job: Job, copy?: string }} props `copy` is the id of an earlier copy. */
+export const Copy = ({ job, copy }) => mayAct && html`
+  <button onClick=${() => openDialog((close) => html`<${CopyDialog} job=${job} copy=${copy} close=${close} />`)}>Copy…</button>`;

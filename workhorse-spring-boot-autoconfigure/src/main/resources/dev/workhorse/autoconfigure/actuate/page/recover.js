@@ -4,6 +4,7 @@ import { html } from './preact.js';
 import { BulkButton } from './bulk.js';
 import { ConsequencesFor } from './consequences.js';
 import { number } from './format.js';
+import { AlreadyCopied } from './new-job.js';
 import { Act } from './question.js';
 
 /** @typedef {'retry' | 'redrive' | 'dismiss'} Action */
@@ -11,18 +12,22 @@ import { Act } from './question.js';
 /** @typedef {(action: Action, audit: Audit) => Promise<unknown>} Run Sends an action and returns the message to show. */
 /** @typedef {{ type: string, errorName: string, jobs: number, latestAt: string }} Group */
 
-/** @param {{ run: Run, id: string }} props */
-export const RunAgain = ({ run, id }) => html`
-  <${Act} primary label="Run again…" title="Run the job again?" confirm="Run again"
+/** @param {{ copy?: string }} props */
+const OldPayload = ({ copy }) => html`<${AlreadyCopied} copy=${copy}>This repeats the work with the original payload.<//>`;
+
+/** @param {{ run: Run, id: string, copy?: string }} props */
+export const RunAgain = ({ run, id, copy }) => html`
+  <${Act} primary=${!copy} label="Run again…" title="Run the job again?" confirm="Run again"
     text="A job keeps its id and continues at the step that failed. Parents and children that failed with it run again too."
-    fields=${html`<${ConsequencesFor} action="retry" id=${id} />`}
+    fields=${html`<${OldPayload} copy=${copy} /><${ConsequencesFor} action="retry" id=${id} />`}
     run=${(/** @type {Audit} */ audit) => run('retry', audit)} />`;
 
-/** @param {{ run: Run }} props */
-export const StartOver = ({ run }) => html`
+/** @param {{ run: Run, copy?: string }} props */
+export const StartOver = ({ run, copy }) => html`
   <${Act} danger label="Start over…" title="Start the job over?" confirm="Start over"
     text="A new job with a new id repeats every step and every child, including those that succeeded."
     warning="Payments, emails and other effects can happen twice. To continue at the failed step, choose “Run again”."
+    fields=${html`<${OldPayload} copy=${copy} />`}
     run=${(/** @type {Audit} */ audit) => run('redrive', audit)} />`;
 
 /** @param {{ run: Run, final?: boolean }} props */

@@ -25,6 +25,7 @@ const SENTENCES = {
   'handler-released': () => 'Its lingering handler was released',
   compensated: () => 'Steps undone by its failure handler',
   dismissed: () => 'Dismissed',
+  'replaced-by-copy': ({ reason }) => html`Replaced by the copy <${JobLink} id=${reason} />`,
   purged: () => 'Purged',
   erased: () => 'Erased',
   superseded: () => 'Superseded by a newer request',

@@ -1,0 +1,89 @@
+package dev.workhorse.autoconfigure.internal.endpoint.job;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+import dev.workhorse.RetryPolicy;
+import dev.workhorse.autoconfigure.internal.endpoint.route.ValueMasker;
+import dev.workhorse.internal.operations.start.Inheritance;
+import dev.workhorse.internal.operations.start.JobStarts;
+import dev.workhorse.internal.operations.start.StartQueues;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.PausedQueue;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+
+/**
+ * Builds the data for the form that starts or copies a job of one type.
+ */
+final class StartFormView {
+
+	private final Jobs jobs;
+
+	private final @Nullable Object schema;
+
+	private final StartQueues.Choices queues;
+
+	StartFormView(Jobs jobs, JobStarts starts, String type) {
+		this.jobs = jobs;
+		this.schema = ValueMasker.parse(starts.payloads().schema(type));
+		this.queues = starts.queues().of(type);
+	}
+
+	Form ofNewJob() {
+		return new Form(this.schema, null, this.queues.preset(), describe(this.queues.allowed()), null);
+	}
+
+	Form ofCopy(String payload, Inheritance inheritance, ValueMasker masker) {
+		return new Form(this.schema, payload, inheritance.queue(), describe(List.of(inheritance.queue())),
+				Kept.of(inheritance, masker));
+	}
+
+	private List<QueueChoice> describe(Collection<String> names) {
+		Set<String> paused = this.jobs.pausedQueues().stream().map(PausedQueue::queue).collect(Collectors.toSet());
+		return names.stream()
+			.map((name) -> new QueueChoice(name, this.queues.served().contains(name), paused.contains(name),
+					this.jobs.limits(name).isOrdered()))
+			.toList();
+	}
+
+	/**
+	 * The data for the form.
+	 *
+	 * @param schema the JSON Schema of the payload
+	 * @param payload the payload of the job to copy. It is JSON text, because a browser
+	 * would round large numbers and decimals.
+	 * @param queue the queue of a copy, or the one to offer for a new job
+	 * @param queues the queues that the job can have
+	 * @param kept the other values that a copy takes from its original
+	 */
+	record Form(@Nullable Object schema, @Nullable String payload, @Nullable String queue, List<QueueChoice> queues,
+			@Nullable Kept kept) implements OperationResponseBody {
+	}
+
+	private record QueueChoice(String name, boolean served, boolean paused, boolean ordered) {
+	}
+
+	private record Kept(@Nullable Object concurrencyKey, List<String> tags, Map<String, @Nullable Object> context,
+			int priority, @Nullable Integer maxAttempts, @Nullable String retryPolicy,
+			@Nullable String executionTimeout) {
+
+		static Kept of(Inheritance inheritance, ValueMasker masker) {
+			Map<String, @Nullable Object> context = new TreeMap<>();
+			inheritance.context()
+				.forEach((name, value) -> context.put(name, masker.maskText("context." + name, value)));
+			RetryPolicy policy = inheritance.retryPolicy();
+			return new Kept(masker.maskText("concurrencyKey", inheritance.concurrencyKey()), inheritance.tags(),
+					context, inheritance.priority(), inheritance.maxAttempts(), (policy != null) ? policy.text() : null,
+					Objects.toString(inheritance.executionTimeout(), null));
+		}
+
+	}
+
+}
