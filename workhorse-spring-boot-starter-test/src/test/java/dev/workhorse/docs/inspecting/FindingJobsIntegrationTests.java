@@ -1,0 +1,152 @@
+package dev.workhorse.docs.inspecting;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.EnqueueRequest;
+import dev.workhorse.Queue;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.BulkProgress;
+import dev.workhorse.operations.CancelOutcome;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobHold;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.JobSummary;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.TimelineEntry;
+import dev.workhorse.test.AutoConfigureWorkhorse;
+import dev.workhorse.test.JobTester;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.jdbc.test.autoconfigure.JdbcTest;
+import org.springframework.test.context.ContextConfiguration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+/**
+ * The examples of {@code docs/learning/finding-jobs.md}.
+ */
+@JdbcTest
+@AutoConfigureWorkhorse(strict = true)
+@ContextConfiguration(classes = { LabelPrinter.class, CustomerJobs.class })
+@Tag(Kind.DOCS)
+class FindingJobsIntegrationTests {
+
+	private static final Audit AUDIT = new Audit("ada", "Ticket 17");
+
+	@Autowired
+	private Queue queue;
+
+	@Autowired
+	private Jobs jobs;
+
+	@Autowired
+	private JobTester tester;
+
+	@Autowired
+	private CustomerJobs customerJobs;
+
+	@Test
+	void listHasTheScheduledJobsOfOneCustomerNewestFirst() {
+		UUID older = schedule();
+		this.tester.advance(Duration.ofSeconds(1));
+		UUID newer = schedule();
+		this.jobs.runNow(schedule(), AUDIT);
+		assertThat(this.customerJobs.scheduledFor(7)).extracting(JobSummary::id).containsExactly(newer, older);
+		assertThat(this.customerJobs.scheduledFor(77)).isEmpty();
+	}
+
+	@Test
+	void listContinuesAfterAnEmptyPage() {
+		UUID id = schedule();
+		this.tester.advance(Duration.ofSeconds(1));
+		EnqueueRequest other = new EnqueueRequest("label.print", 1, EnqueueOptions.defaults().tags("customer:7"));
+		for (int batch = 0; batch < 10; batch++) {
+			this.queue.enqueueAll(Collections.nCopies(1_000, other));
+		}
+		assertThat(this.jobs.list(JobFilter.all().tagged("customer:7").in(JobState.SCHEDULED), null, 100).items())
+			.isEmpty();
+		assertThat(this.customerJobs.scheduledFor(7)).extracting(JobSummary::id).containsExactly(id);
+	}
+
+	@Test
+	void jobIsFoundByAValueOfItsPayload() {
+		UUID id = schedule();
+		assertThat(this.jobs.search(JobSearch.all().matching("4711").inPayloads(), null, 100).hits())
+			.extracting(JobSummary::id)
+			.containsExactly(id);
+	}
+
+	@Test
+	void jobIsFoundByItsKey() {
+		UUID id = this.queue.enqueue("label.print", 1, EnqueueOptions.idempotencyKey("order-4711"));
+		assertThat(this.jobs.search(JobSearch.all().matching("order-4711"), null, 100).hits())
+			.extracting(JobSummary::id)
+			.containsExactly(id);
+	}
+
+	@Test
+	void holdsSayWhyAJobWaits() {
+		UUID id = this.queue.enqueue("label.print", 4711);
+		this.jobs.pause("default", AUDIT);
+		assertThat(this.jobs.holds(List.of(id)).get(id)).extracting(JobHold::kind).contains("paused");
+	}
+
+	@Test
+	void cancellationIsRecordedInTheTimeline() {
+		UUID id = schedule();
+		// tag::cancel[]
+		CancelOutcome outcome = this.jobs.cancel(id, new Audit("ada", "The order was withdrawn"));
+		// end::cancel[]
+		assertThat(outcome).isEqualTo(CancelOutcome.CANCELLED);
+		assertThat(this.jobs.timeline(id)).extracting(TimelineEntry::kind, TimelineEntry::by, TimelineEntry::reason)
+			.contains(tuple("cancelled", "ada", "The order was withdrawn"));
+		assertThat(this.jobs.cancel(id, AUDIT)).isEqualTo(CancelOutcome.ALREADY_FINISHED);
+		assertThat(this.jobs.cancel(UUID.randomUUID(), AUDIT)).isEqualTo(CancelOutcome.NOT_FOUND);
+	}
+
+	@Test
+	void bulkActionCancelsOnlyTheJobsOfTheCustomer() {
+		schedule();
+		schedule();
+		UUID other = this.queue.enqueue("label.print", 1, EnqueueOptions.defaults().tags("customer:77"));
+		assertThat(this.customerJobs.cancelAll(7, AUDIT).applied()).isEqualTo(2);
+		assertThat(this.customerJobs.scheduledFor(7)).isEmpty();
+		assertThat(this.jobs.find(other).orElseThrow().state()).isEqualTo(JobState.READY);
+	}
+
+	@Test
+	void preparedActionSkipsEndedJobsAndMissesLaterOnes() {
+		UUID moved = schedule();
+		UUID ended = schedule();
+		Instant time = this.tester.now().plusSeconds(60).truncatedTo(ChronoUnit.SECONDS);
+		BulkProgress prepared = this.jobs.prepareBulk(BulkAction.rescheduleTo(time), JobSearch.all());
+		this.jobs.cancel(ended, AUDIT);
+		UUID later = schedule();
+		assertThat(this.jobs.completeBulk(prepared.id(), AUDIT))
+			.extracting(BulkProgress::total, BulkProgress::applied, BulkProgress::skipped)
+			.containsExactly(2L, 1L, 1L);
+		assertThat(this.jobs.find(moved).orElseThrow().runAt()).isEqualTo(time);
+		assertThat(this.jobs.find(later).orElseThrow().runAt()).isAfter(time);
+	}
+
+	private UUID schedule() {
+		// tag::enqueue[]
+		EnqueueOptions options = EnqueueOptions.defaults().tags("customer:7").delay(Duration.ofDays(1));
+		UUID id = this.queue.enqueue("label.print", 4711, options);
+		// end::enqueue[]
+		return id;
+	}
+
+}
