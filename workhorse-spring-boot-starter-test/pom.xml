@@ -18,6 +18,7 @@
 		<internal>false</internal>
 		<api.doclint>all/protected</api.doclint>
 		<kotlin-compiler.version>2.3.21</kotlin-compiler.version>
+		<tink.version>1.24.0</tink.version>
 		<!-- Leave no process behind -->
 		<kotlin.compiler.daemon>false</kotlin.compiler.daemon>
 	</properties>
@@ -141,6 +142,24 @@
 					<groupId>dev.workhorse</groupId>
 					<artifactId>workhorse-test-support</artifactId>
 					<scope>test</scope>
+				</dependency>
+				<dependency>
+					<!-- docs/learning/encrypted-fields.md -->
+					<groupId>com.google.crypto.tink</groupId>
+					<artifactId>tink</artifactId>
+					<version>${tink.version}</version>
+					<scope>test</scope>
+					<exclusions>
+						<!-- The recipe needs neither, and Spring and Kotlin would detect them in all other tests -->
+						<exclusion>
+							<groupId>com.google.code.findbugs</groupId>
+							<artifactId>jsr305</artifactId>
+						</exclusion>
+						<exclusion>
+							<groupId>com.google.code.gson</groupId>
+							<artifactId>gson</artifactId>
+						</exclusion>
+					</exclusions>
 				</dependency>
 				<dependency>
 					<groupId>com.h2database</groupId>

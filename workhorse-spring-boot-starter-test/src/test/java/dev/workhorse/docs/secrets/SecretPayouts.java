@@ -1,0 +1,53 @@
+package dev.workhorse.docs.secrets;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+
+import dev.workhorse.JobKey;
+import dev.workhorse.JobType;
+import dev.workhorse.handler.JobContext;
+import dev.workhorse.handler.JobHandler;
+import dev.workhorse.handler.PermanentFailureException;
+
+/**
+ * Handlers that keep a secret in each place where a job stores values.
+ */
+class SecretPayouts {
+
+	final Map<UUID, String> transfers = new HashMap<>();
+
+	// tag::payout[]
+	@JobType("payout.send")
+	record Payout(@JobKey long id, Secret iban) {
+	}
+
+	@JobHandler
+	void send(Payout payout, JobContext job) {
+		transfer(job.jobId(), payout.iban().value());
+	}
+	// end::payout[]
+
+	@JobHandler("account.open")
+	Secret open(JobContext job) {
+		Secret account = job.effect("account", Secret.class, () -> new Secret("plain account"));
+		job.sleep("review", Duration.ofHours(1));
+		Confirmation confirmation = job.awaitSignal("confirm", Confirmation.class, Duration.ofDays(1));
+		return new Secret(account.value() + ", " + confirmation.code().value());
+	}
+
+	@JobHandler("account.check")
+	void check(Secret iban, JobContext job) {
+		job.log("Checking " + iban + ", which is " + iban.value());
+		throw new PermanentFailureException("No account " + iban.value());
+	}
+
+	private void transfer(UUID idempotencyKey, String iban) {
+		this.transfers.putIfAbsent(idempotencyKey, iban);
+	}
+
+	record Confirmation(Secret code) {
+	}
+
+}
