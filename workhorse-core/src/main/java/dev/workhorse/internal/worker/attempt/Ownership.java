@@ -48,11 +48,23 @@ public final class Ownership {
 
 	private volatile @Nullable Runnable onRecordedOrLost;
 
+	private volatile @Nullable Runnable onRecorded;
+
 	/**
 	 * Note that the result is committed.
 	 */
 	public void markResultRecorded() {
-		advanceTo(State.RECORDED);
+		Runnable action = this.onRecorded;
+		if (advanceTo(State.RECORDED) == State.OWNED && action != null) {
+			action.run();
+		}
+	}
+
+	/**
+	 * Set an action to run once if the database accepts the result.
+	 */
+	public void onRecorded(Runnable action) {
+		this.onRecorded = action;
 	}
 
 	/**
