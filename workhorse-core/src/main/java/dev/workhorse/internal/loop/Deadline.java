@@ -1,6 +1,7 @@
 package dev.workhorse.internal.loop;
 
 import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * The time until which a thread blocks. A test that moves the {@link NodeClock} forward
@@ -52,6 +53,23 @@ public final class Deadline {
 	 */
 	public long nextWaitNanos() {
 		return Math.min(nanosLeft(), MAX_WAIT_BETWEEN_CHECKS.toNanos());
+	}
+
+	/**
+	 * Block for a moment between two tries, unless this deadline has passed. An interrupt
+	 * does not end the tries, and stays set.
+	 * @return whether to try again
+	 */
+	public boolean pauseBeforeNextTry() {
+		if (hasPassed()) {
+			return false;
+		}
+		boolean interrupted = Thread.interrupted();
+		LockSupport.parkNanos(nextWaitNanos());
+		if (interrupted) {
+			Thread.currentThread().interrupt();
+		}
+		return true;
 	}
 
 	/**

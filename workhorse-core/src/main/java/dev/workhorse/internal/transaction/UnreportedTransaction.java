@@ -101,6 +101,11 @@ final class UnreportedTransaction extends Transaction {
 	}
 
 	@Override
+	boolean announcesCompletion() {
+		return this.onlyTransactionOfThread;
+	}
+
+	@Override
 	boolean isConnectionFree() {
 		return this.connection.hasTransactionState(TransactionState.IDLE) || (this.onlyTransactionOfThread
 				&& this.connection.hasTransactionState(TransactionState.OPEN) && !this.connection.hasWrites());

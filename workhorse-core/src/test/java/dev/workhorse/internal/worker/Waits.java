@@ -23,6 +23,9 @@ public enum Waits {
 	/** A transactional handler waits for the lock on its job before it commits. */
 	COMMIT("dev.workhorse.internal.worker.recording.RunLocks", Duration.ofSeconds(1)),
 
+	/** An abort or an interrupt waits for the lock on a running job. */
+	ABORT("dev.workhorse.internal.operations.control.AttemptLocks", Duration.ofSeconds(2)),
+
 	/** A worker stops. */
 	STOP(WorkerPool.class.getName(), Duration.ofSeconds(2));
 

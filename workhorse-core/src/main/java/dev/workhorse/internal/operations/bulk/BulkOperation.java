@@ -20,8 +20,15 @@ interface BulkOperation {
 	Effect effect();
 
 	/**
+	 * Whether the operation locks its jobs itself, and then checks them again.
+	 */
+	default boolean locksItsJobs() {
+		return effect().locksRelatives();
+	}
+
+	/**
 	 * Change the eligible jobs of one transaction (a slice). The caller has locked them,
-	 * unless the operation {@linkplain Effect#locksRelatives locks its jobs itself}.
+	 * unless the operation {@linkplain #locksItsJobs locks its jobs itself}.
 	 */
 	Changes apply(Session session, Slice slice);
 

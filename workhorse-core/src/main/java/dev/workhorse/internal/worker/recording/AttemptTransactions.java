@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 
 import dev.workhorse.handler.LeaseLostException;
 import dev.workhorse.internal.durable.Lease;
@@ -37,6 +38,9 @@ public final class AttemptTransactions {
 	private static final SqlStatement END_TRANSACTIONS = SqlStatement.load(AttemptTransactions.class,
 			"end-transactions.sql");
 
+	private static final SqlStatement FIND_ASKED_TO_UNLOCK = SqlStatement.load(AttemptTransactions.class,
+			"find-asked-to-unlock.sql");
+
 	private static final String INSUFFICIENT_PRIVILEGE = "42501";
 
 	private final SchemaJdbc jdbc;
@@ -67,6 +71,15 @@ public final class AttemptTransactions {
 	 */
 	public void tagBatchTransaction(List<Lease> leases) {
 		this.jdbc.extract(BEGIN_BATCH_TRANSACTION, Lease.values(leases), ResultSet::next);
+	}
+
+	/**
+	 * Find the attempts that must roll back, because an abort or an interrupt is waiting
+	 * to lock their jobs.
+	 */
+	public Set<Lease> findAskedToUnlock(List<Lease> leases) {
+		return (leases.isEmpty()) ? Set.of()
+				: Set.copyOf(this.jdbc.query(FIND_ASKED_TO_UNLOCK, Lease.values(leases), Lease::of));
 	}
 
 	/**

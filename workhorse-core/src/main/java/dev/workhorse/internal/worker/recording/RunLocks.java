@@ -71,7 +71,7 @@ final class RunLocks {
 			// handler.
 			this.jdbc.template().execute("rollback to savepoint workhorse_runs");
 			List<Lease> lost = missed.stream().filter(FailedLock::lost).map(FailedLock::lease).toList();
-			if (!lost.isEmpty() || (patience.hasPassed() && mayBlockOthers())) {
+			if (!lost.isEmpty() || (patience.hasPassed() && (mayBlockOthers() || isAskedToUnlock(leases)))) {
 				throw new AttemptsRollback(lost);
 			}
 			TimeUnit.MILLISECONDS.sleep(pause);
@@ -90,6 +90,11 @@ final class RunLocks {
 	 */
 	private boolean mayBlockOthers() {
 		return !queryBoolean(CAN_SEE_WAITERS_QUERY) || queryBoolean(BLOCKS_OTHERS_QUERY);
+	}
+
+	// An abort does not wait in the database, so mayBlockOthers() cannot see it.
+	private boolean isAskedToUnlock(List<Lease> leases) {
+		return !new AttemptTransactions(this.jdbc).findAskedToUnlock(leases).isEmpty();
 	}
 
 	// Run a yes-or-no query about this session's locks. These queries are strings instead

@@ -1,0 +1,202 @@
+package dev.workhorse.internal.operations.attention;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.lease.Heartbeat;
+import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.LingeringHandler;
+import dev.workhorse.runtime.Loops;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.Polling;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.dao.DataAccessException;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * What an abort means for the handler's node: its slots, its prefetched jobs and its
+ * circuit breaker.
+ */
+@Tag(Kind.EXHAUSTIVE)
+class AbortedNodesIntegrationTests extends AbstractProviderTests {
+
+	/** A lease whose second heartbeat comes later than a test is patient. */
+	private static final Duration NO_HEARTBEAT = Duration.ofMinutes(30);
+
+	@ParameterizedTest
+	@ValueSource(strings = { "stopped", "timed-out", "lease-lost" })
+	void handlerCanBeReleasedAfterItsNodeHasCountedAsDead(String cause) {
+		start(1, this.mail.executionTimeout(Duration.ofHours(1)));
+		UUID id = hang(1, enqueue(1)).get(0);
+		switch (cause) {
+			case "stopped" -> abort(id);
+			case "timed-out" -> node().advance(Duration.ofHours(1));
+			default -> this.database.jdbc().update("""
+					update workhorse.job_run
+					set state = 'ready', fence = fence + 1, worker = null, started_at = null, lease_until = null""");
+		}
+		this.fleet.work();
+		forgetLingeringHandlers();
+		this.provider.recover();
+		UUID next = enqueue(1).get(0);
+
+		assertThat(this.jobs.lingeringHandlers()).extracting(LingeringHandler::cause).containsExactly(cause);
+		releaseAll();
+
+		this.fleet.workUntil(() -> this.jobs.find(next).orElseThrow().state() == JobState.SUCCEEDED);
+	}
+
+	@Test
+	void releasedHandlerStaysReleasedAndIsForgottenWhenItReturns() throws IOException {
+		start(1, this.mail);
+		abort(hang(1, enqueue(1)).get(0));
+		this.provider.recover();
+		releaseAll();
+
+		forgetLingeringHandlers();
+
+		assertThat(this.jobs.lingeringHandlers()).isEmpty();
+		assertThat(kinds()).contains("released-handler");
+		this.provider.close();
+		Polling.await().until(() -> this.database.count("lingering_handler") == 0);
+	}
+
+	@Test
+	void uncommittedReleaseDoesNotBlockTheHeartbeat() {
+		start(1, this.mail);
+		UUID id = hang(1, enqueue(1)).get(0);
+		abort(id);
+
+		this.database.transaction().executeWithoutResult((status) -> {
+			assertThat(this.jobs.releaseLingeringHandlers(id, ADA)).isTrue();
+			node().heartbeat();
+		});
+
+		assertThat(node().loop(Heartbeat.class).isFailing()).isFalse();
+	}
+
+	// As another node does while this one is cut off.
+	private void forgetLingeringHandlers() {
+		this.database.jdbc().update("delete from workhorse.lingering_handler");
+		node().heartbeat();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, true", "false, true", "false, false" })
+	void abortReachesAPrefetchedJobBeforeItsNextEffect(boolean paused, boolean sameNode) throws IOException {
+		start((node) -> node.workOn("default", 1).lease(NO_HEARTBEAT), handler("mail", (value, job) -> {
+			try {
+				send(value);
+			}
+			catch (IOException ex) {
+				job.effect("charge", Boolean.class, () -> this.begun.add("charged after the abort"));
+			}
+			return value;
+		}));
+		Workhorse worker = this.fleet.nodes().get(0);
+		Jobs operator = ((sameNode) ? worker
+				: this.fleet.start(this.database.builder().workOn("other", 1).handler(working("other"))))
+			.jobs();
+		Polling.await("notifications").until(() -> worker.workerStatus().listening());
+		hang(1, enqueue(1));
+		this.database.jdbc().update("update workhorse.job_run set ahead = true");
+
+		if (paused) {
+			operator.pause("default", ADA);
+		}
+		UUID abort = operator.prepareBulk(BulkAction.abort(), JobSearch.all()).id();
+
+		assertThat(operator.completeBulk(abort, ADA).applied()).isOne();
+		Polling.await("the node").until(() -> node().parts().owned().all().isEmpty());
+		this.provider.close();
+		Polling.await().until(() -> this.jobs.lingeringHandlers().isEmpty());
+		assertThat(this.begun).containsOnly("m0");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, false", "true, true", "false, false" })
+	void endOfASessionCountsForTheBreakerUnlessAnAbortCausedIt(boolean aborted, boolean hidesCause)
+			throws SQLException {
+		startWithBreaker(handler("mail", (value, job) -> this.fleet.blockIn(() -> {
+			try {
+				return this.database.jdbc().queryForList("select pg_advisory_xact_lock(7)").size();
+			}
+			catch (DataAccessException ex) {
+				throw (hidesCause) ? new IllegalStateException("Could not book") : ex;
+			}
+		})).inTransaction());
+		try (Connection analyst = this.database.database().newConnection();
+				Statement lock = analyst.createStatement()) {
+			lock.execute("select pg_advisory_lock(7)");
+			List<UUID> ids = enqueue(3);
+			this.fleet.work();
+			this.database.awaitLockWaiters(3);
+			List<Attempt> attempts = node().parts().owned().all();
+
+			if (aborted) {
+				assertThat(apply(BulkAction.abort(), ids).applied()).isEqualTo(3);
+			}
+			else {
+				lock.execute("""
+						select pg_terminate_backend(pid) from pg_stat_activity
+						where datname = current_database() and wait_event = 'advisory'""");
+			}
+
+			assertThat(breakerIsClosedAfter(attempts)).isEqualTo(aborted);
+		}
+	}
+
+	@Test
+	void stepThatIsRefusedAfterAnAbortIsNoFailure() {
+		CountDownLatch answer = new CountDownLatch(1);
+		startWithBreaker(handler("mail", (value, job) -> {
+			this.fleet.blockIn(() -> this.begun.add(value) && answer.await(10, TimeUnit.MINUTES));
+			job.checkpoint("render", Integer.class, () -> 1);
+			return send(value);
+		}));
+		List<UUID> ids = enqueue(3);
+		this.fleet.workUntil(() -> this.begun.size() == 3);
+		List<Attempt> attempts = node().parts().owned().all();
+
+		apply(BulkAction.abort(), ids);
+		answer.countDown();
+
+		assertThat(breakerIsClosedAfter(attempts)).isTrue();
+	}
+
+	private void startWithBreaker(HandlerDefinition handler) {
+		start((node) -> node.workOn("default", 3).lease(NO_HEARTBEAT).pauseAfterFailures("default", 3), handler);
+	}
+
+	private boolean breakerIsClosedAfter(List<Attempt> attempts) {
+		Polling.await().until(() -> attempts.stream().allMatch((attempt) -> attempt.ownership().isRecordedOrLost()));
+		node().recordResults();
+		node().dispatch();
+		node().poll();
+		return node().parts().pauses().breaker("default").isFullyClosed();
+	}
+
+	private Loops node() {
+		return Loops.of(this.fleet.nodes().get(0));
+	}
+
+}
