@@ -91,7 +91,12 @@ public final class Router {
 	}
 
 	static String describe(InvalidRequestException ex) {
-		return "'%s' must be %s".formatted(PARAMETER_BY_API_ARGUMENT.getOrDefault(ex.field(), ex.field()), ex.bound());
+		String rule = "'%s' must be %s".formatted(PARAMETER_BY_API_ARGUMENT.getOrDefault(ex.field(), ex.field()),
+				ex.bound());
+		// For these values in a payload, the rule alone does not tell what is wrong.
+		boolean needsFinding = ex.field().startsWith("payload")
+				&& ex.found().matches("missing|an empty object|outside .*");
+		return (needsFinding) ? rule + " but was " + ex.found() : rule;
 	}
 
 	private static @Nullable OperationResponseBody withWarnings(@Nullable OperationResponseBody body,

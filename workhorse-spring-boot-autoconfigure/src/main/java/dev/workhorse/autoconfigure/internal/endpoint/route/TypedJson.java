@@ -2,8 +2,10 @@ package dev.workhorse.autoconfigure.internal.endpoint.route;
 
 import java.util.regex.Pattern;
 
+import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -42,8 +44,16 @@ public record TypedJson(String text, @Nullable Object value) {
 			if (!START_OF_JSON.matcher(text).lookingAt()) {
 				return new TypedJson(TextNode.valueOf(text).toString(), text);
 			}
-			throw Refusal.of("payload", "must be JSON text, such as {\"approved\": true}");
+			throw Refusal.of("payload", "must be JSON text, such as {\"approved\": true}, but " + describeMistake(ex));
 		}
+	}
+
+	private static String describeMistake(JsonProcessingException ex) {
+		JsonLocation at = ex.getLocation();
+		return (ex instanceof StreamConstraintsException || at == null)
+				? "is nested too deeply, or has too long a number or name"
+				: "has a syntax error or a repeated name at line %d, column %d".formatted(at.getLineNr(),
+						at.getColumnNr());
 	}
 
 }
