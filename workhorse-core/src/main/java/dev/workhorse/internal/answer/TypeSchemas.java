@@ -169,8 +169,9 @@ final class TypeSchemas {
 				allowNull(property);
 			}
 		}
-		return (required.isEmpty() && presences.contains(MemberPresence.UNSPECIFIED)) ? schema.put("minProperties", 1)
-				: schema;
+		// An empty answer decides nothing, but a job may well have an empty payload.
+		return (this.requiresChoices && required.isEmpty() && presences.contains(MemberPresence.UNSPECIFIED))
+				? schema.put("minProperties", 1) : schema;
 	}
 
 	private ObjectNode memberSchema(PayloadMember member, int depth) {

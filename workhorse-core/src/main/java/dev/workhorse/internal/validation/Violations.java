@@ -64,7 +64,9 @@ public final class Violations {
 			}
 		}
 		else if (container instanceof Map<?, ?> map) {
-			map.forEach((key, element) -> visit(element, path + "[" + key + "]", false));
+			for (Map.Entry<?, ?> entry : map.entrySet()) {
+				visit(entry.getValue(), path + "[" + entry.getKey() + "]", false);
+			}
 		}
 		else if (container instanceof Optional<?> optional) {
 			visit(optional.orElse(null), path, false);

@@ -209,7 +209,7 @@ final class Browser implements AutoCloseable {
 			.formatted(json.writeValueAsString(option)));
 	}
 
-	private void focus(String label) throws Exception {
+	void focus(String label) throws Exception {
 		String script = """
 				[...(document.querySelector('dialog[open]') ?? document).querySelectorAll('label')]
 				  .filter((label) => label.checkVisibility() && label.innerText.trim().startsWith(%s))
