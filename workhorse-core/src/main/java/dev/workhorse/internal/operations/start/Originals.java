@@ -52,10 +52,12 @@ final class Originals {
 	 * @return the job and, if it has failed, its failed descendants
 	 */
 	List<UUID> lock(Session session, UUID id) {
-		return this.dismissals.lock(session, id,
-				() -> session.jdbc()
-					.query(FIND_FAILED_FAMILY, new MapSqlParameterSource("id", id),
-							(row, index) -> row.getObject("id", UUID.class)));
+		return this.dismissals.lock(session, id, () -> findFailedFamily(id));
+	}
+
+	private List<UUID> findFailedFamily(UUID id) {
+		MapSqlParameterSource values = new MapSqlParameterSource("id", id);
+		return this.transaction.queryMany(FIND_FAILED_FAMILY, values, (row, index) -> row.getObject("id", UUID.class));
 	}
 
 	/**
@@ -74,7 +76,7 @@ final class Originals {
 	 * Dismiss locked dead letters, and name the copy in their timelines.
 	 */
 	void dismiss(Session session, List<UUID> deadLetters, UUID copy, Audit audit) {
-		this.dismissals.dismissSlice(session, deadLetters, audit);
+		this.transaction.writeMany("copy a job", (joined) -> this.dismissals.dismissSlice(joined, deadLetters, audit));
 		session.jdbc()
 			.update(LINK_COPY, new MapSqlParameterSource("ids", SqlArrays.uuid(deadLetters)).addValue("copy", copy));
 	}
