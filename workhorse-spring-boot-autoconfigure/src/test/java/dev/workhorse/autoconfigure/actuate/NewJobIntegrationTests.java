@@ -353,7 +353,7 @@ class NewJobIntegrationTests {
 		jdbc.execute("alter table workhorse.job_outcome add constraint broken check (not dismissed) not valid");
 		try {
 			assertThat(start("invoice.capture", "copyOf", letter, "payload", capture(this.invoice, "1")).status())
-				.isEqualTo(503);
+				.isEqualTo(500);
 		}
 		finally {
 			jdbc.execute("alter table workhorse.job_outcome drop constraint broken");
