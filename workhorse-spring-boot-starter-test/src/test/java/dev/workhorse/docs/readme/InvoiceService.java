@@ -2,8 +2,7 @@ package dev.workhorse.docs.readme;
 
 import java.util.UUID;
 
-import dev.workhorse.JobKey;
-import dev.workhorse.JobType;
+import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.handler.JobHandler;
 
@@ -27,16 +26,12 @@ class InvoiceService {
 	@Transactional
 	public UUID approve(long invoiceId) {
 		this.jdbc.update("update invoice set state = 'approved' where id = ? and state = 'new'", invoiceId);
-		return this.queue.enqueue(new Capture(invoiceId));
+		return this.queue.enqueue("invoice.capture", invoiceId, EnqueueOptions.idempotencyKey("capture:" + invoiceId));
 	}
 
-	@JobHandler(transactional = true)
-	public void capture(Capture invoice) {
-		this.jdbc.update("update invoice set state = 'captured' where id = ? and state = 'approved'", invoice.id());
-	}
-
-	@JobType("invoice.capture")
-	record Capture(@JobKey long id) {
+	@JobHandler("invoice.capture")
+	public void capture(long invoiceId) {
+		this.jdbc.update("update invoice set state = 'captured' where id = ? and state = 'approved'", invoiceId);
 	}
 
 }

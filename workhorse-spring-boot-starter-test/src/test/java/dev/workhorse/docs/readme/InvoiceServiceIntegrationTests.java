@@ -1,8 +1,11 @@
 package dev.workhorse.docs.readme;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 
+import dev.workhorse.conductor.Conductor;
+import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.test.AutoConfigureWorkhorse;
 import dev.workhorse.test.CrashTest;
 import dev.workhorse.test.JobTester;
@@ -57,6 +60,17 @@ class InvoiceServiceIntegrationTests {
 		this.invoices.approve(1);
 		assertThat(this.jobs.runDue()).isOne();
 		assertThat(stateOf(1)).isEqualTo("refunded");
+	}
+
+	@Test
+	void lastChangeWins(@Autowired Conductor conductor) {
+		long productId = 7;
+		for (String product : List.of("old name", "new name")) {
+			// tag::latest[]
+			conductor.invoke("product.index", product, InvokeOptions.latest("product:" + productId));
+			// end::latest[]
+		}
+		assertThat(this.jobs).hasEnqueued("product.index").once().withPayload("new name");
 	}
 
 	private String stateOf(long id) {
