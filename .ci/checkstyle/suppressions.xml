@@ -8,6 +8,8 @@
 	<suppress files="[\\/]src[\\/]test[\\/]" id="typeJavadoc"/>
 	<!-- Test programs that are compiled against old releases -->
 	<suppress files="[\\/]\.ci[\\/]" checks="JavadocPackage|JavadocType"/>
+	<!-- A standard tag since Java 9, which Checkstyle does not know -->
+	<suppress checks="JavadocType" message="'hidden'"/>
 	<!-- Written by annotation processors -->
 	<suppress files="[\\/]target[\\/]generated" checks=".*"/>
 	<!-- The examples of the pages read as users would write them -->

@@ -8,8 +8,18 @@ import java.lang.annotation.Target;
 
 /**
  * Declares the job type of a payload class, so that callers and handlers need not name
- * it: {@code queue.enqueue(new CaptureInvoice(4711, amount))}. Subclasses and
- * implementations inherit it, unless they declare their own.
+ * it. Subclasses and implementations inherit it, unless they declare their own.
+ *
+ * <pre class="code">
+ * &#64;JobType(value = "invoice.send", ttl = "7d", queue = "mail")
+ * record SendInvoice(&#64;JobKey long invoiceId, String address) {
+ * }
+ * </pre>
+ * <p>
+ * Pass a {@code SendInvoice} to {@link Queue#enqueue(Object)}, and the
+ * {@code @JobHandler} method that takes one runs it. By default, the queue is
+ * {@code default}, and the key expires after 24 hours. The type is stored with each job,
+ * so keep it when you rename the class.
  *
  * @see JobKey
  */
@@ -27,7 +37,8 @@ public @interface JobType {
 	/**
 	 * How long a repeat with the same {@link JobKey} is recognised, up to 365 days, for
 	 * example {@code 90d}, {@code P90D} or a placeholder.
-	 * @return the ttl; empty means {@code workhorse.enqueue.idempotency-ttl}
+	 * @return the ttl; empty means {@code workhorse.enqueue.idempotency-ttl}, 24 hours by
+	 * default
 	 */
 	String ttl() default "";
 

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Applications do not need this class. It is public so that Workhorse's packages can
  * share it.
+ *
+ * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone rejects @hidden on a type
 public final class PayloadType {
 
 	private static final ClassValue<PayloadType> TYPES = new ClassValue<>() {

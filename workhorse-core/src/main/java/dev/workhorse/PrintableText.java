@@ -10,7 +10,10 @@ import java.util.regex.Pattern;
  * <p>
  * Applications do not need this class. It is public so that Workhorse's packages can
  * share it.
+ *
+ * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone rejects @hidden on a type
 public final class PrintableText {
 
 	/**

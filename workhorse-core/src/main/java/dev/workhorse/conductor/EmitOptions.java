@@ -20,10 +20,10 @@ public record EmitOptions(@Nullable EnqueueKey dedupeKey) {
 	}
 
 	/**
-	 * Options for an event that is emitted only once for each key. A repeat emits nothing
-	 * and returns the id of the first event. The key is remembered while the first event
-	 * is being dispatched, and for at least {@code workhorse.events.dedupe-retention}
-	 * afterwards.
+	 * Options for an event that is emitted once while its key is remembered. A repeat
+	 * emits nothing and returns the id of the first event. The key is remembered while
+	 * the first event is being dispatched, and for at least
+	 * {@code workhorse.events.dedupe-retention} afterwards, one day by default.
 	 * @param key the key, 1 to 512 UTF-8 bytes; each event name has its own keys
 	 * @return the options
 	 */

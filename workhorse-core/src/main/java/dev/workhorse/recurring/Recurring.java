@@ -16,8 +16,14 @@ import java.lang.annotation.Target;
  * <pre class="code">
  * &#64;JobHandler("invoices.remind")
  * &#64;Recurring(cron = "0 0 6 * * MON-FRI", zone = "Europe/Berlin")
- * void remind(Occurrence occurrence) { … }
+ * public void remind(Occurrence occurrence) {
+ *     this.billing.remindOfInvoicesDueBy(occurrence.planned());
+ * }
  * </pre>
+ * <p>
+ * Set one of {@link #cron()}, {@link #every()} and {@link #fixedDelay()}. By default,
+ * times are in UTC and not in the JVM's zone, a run is skipped while the previous one is
+ * running, and one job catches up on all runs that were missed.
  * <p>
  * Only a node with a worker and this annotation starts the runs. The annotation takes
  * over a recurring job of the same name that was made at run time. If you roll back a
