@@ -124,7 +124,7 @@ class PublishScriptTests {
 		this.portal.states.addAll(List.of("PENDING", "VALIDATING", MockPortal.OUTAGE, "VALIDATED"));
 		String page = Files.readString(Checkout.ROOT.resolve("docs/contributing/releases.md"));
 		String commands = page.split("## Release a version", 2)[1].split("```(bash)?", 3)[1];
-		assertThat(this.checkout.succeed("bash", "-ec", commands.replaceAll("\\d+\\.\\d+\\.\\d+", "1.2.0")))
+		assertThat(this.checkout.succeed("bash", "-ec", commands.replace("X.Y.Z", "1.2.0")))
 			.contains("has passed validation, and is not published", "Drop deployment " + this.portal.deployment);
 		assertThat(this.portal.requests).hasSize(5)
 			.startsWith("POST /api/v1/publisher/upload?name=workhorse-1.2.0&publishingType=USER_MANAGED")
