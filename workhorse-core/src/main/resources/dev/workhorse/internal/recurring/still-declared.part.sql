@@ -11,6 +11,10 @@ case
     >= least(moment.at, (select max(declared_until) from workhorse.recurring_job) - interval '2 minutes')
   when schedule.declared_by in (select id from workhorse.worker where worker.alive_until > workhorse.clock()) then true
   -- The declaring node is gone. If another node declares the recurring job too, that node keeps it on time, and takes
-  -- over the lease when it expires.
-  else schedule.declared_until >= moment.at and schedule.next_at >= moment.at - interval '1 minute'
+  -- over the lease within a minute after it expires. Only a node that has the handler can do so.
+  else schedule.next_at >= moment.at - interval '1 minute' and (
+    schedule.declared_until >= moment.at
+    or schedule.declared_until >= moment.at - interval '1 minute'
+      and schedule.type in (select unnest(types) from workhorse.worker where worker.alive_until > workhorse.clock())
+  )
 end
