@@ -20,6 +20,7 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * @param overdue whether due work may have stalled
  * @param runningSince when the oldest running job started
  * @param chains whether failing jobs may have been replaced by newer jobs
+ * @param crashed whether a job may have been in two node crashes
  * @param irregularSchedules whether a recurring job may be unsuccessful, paused or no
  * longer declared
  * @param pauses whether a queue may be paused
@@ -30,8 +31,8 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * @param workflows whether jobs may wait for other jobs
  */
 record PreChecks(Instant now, boolean failed, boolean retrying, boolean ready, boolean overdue,
-		@Nullable Instant runningSince, boolean chains, boolean irregularSchedules, boolean pauses, boolean lingering,
-		boolean recurring, boolean oldSnapshot, boolean workflows) {
+		@Nullable Instant runningSince, boolean chains, boolean crashed, boolean irregularSchedules, boolean pauses,
+		boolean lingering, boolean recurring, boolean oldSnapshot, boolean workflows) {
 
 	/**
 	 * Checks cheaply which kinds of problem are possible at all.
@@ -47,12 +48,14 @@ record PreChecks(Instant now, boolean failed, boolean retrying, boolean ready, b
 
 	static PreChecks find(CallerTransaction transaction, boolean sessionsVisible) {
 		return transaction.query((sessionsVisible) ? FIND_PRE_CHECKS : FIND_PRE_CHECKS_WITHOUT_SESSIONS,
-				new MapSqlParameterSource("stalled_ms", StoppedWork.STALLED_AFTER.toMillis()),
+				new MapSqlParameterSource("stalled_ms", StoppedWork.STALLED_AFTER.toMillis()).addValue("max_scanned",
+						StoppedWork.MAX_SCANNED_JOBS),
 				(row, index) -> new PreChecks(SqlValues.instant(row, "at"), row.getBoolean("failed"),
 						row.getBoolean("retrying"), row.getBoolean("ready"), row.getBoolean("overdue"),
 						SqlValues.instantOrNull(row, "running_since"), row.getBoolean("chains"),
-						row.getBoolean("irregular_schedules"), row.getBoolean("pauses"), row.getBoolean("lingering"),
-						row.getBoolean("recurring"), row.getBoolean("old_snapshot"), row.getBoolean("workflows")))
+						row.getBoolean("crashed"), row.getBoolean("irregular_schedules"), row.getBoolean("pauses"),
+						row.getBoolean("lingering"), row.getBoolean("recurring"), row.getBoolean("old_snapshot"),
+						row.getBoolean("workflows")))
 			.get(0);
 	}
 

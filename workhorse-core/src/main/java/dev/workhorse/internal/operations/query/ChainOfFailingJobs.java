@@ -11,8 +11,8 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
  * Work that keeps failing while each failing job is replaced (superseded) by a newer one.
- * No single job then has many attempts or becomes a dead letter, so the chain is counted
- * as a whole.
+ * No single job then has many attempts or stays an open dead letter, so the chain is
+ * counted as a whole.
  *
  * @param schedule the recurring job, or {@code null} if the jobs are replaced by newer
  * requests with the same key

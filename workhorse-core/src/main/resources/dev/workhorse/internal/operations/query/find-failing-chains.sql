@@ -1,13 +1,15 @@
--- Finds work that keeps failing without ever becoming a dead letter, because each failing job is replaced (superseded)
+-- Finds work that keeps failing without leaving an open dead letter, because each failing job is replaced (superseded)
 -- by a newer one. Follows each chain from a live job back through up to ten jobs that it superseded, and reports the
 -- chains with at least :min_setbacks failed or postponed attempts in total. Returns one row with the latest error per
 -- recurring job, and otherwise per queue and job type.
 -- The search starts from the latest job of each recurring job whose last run did not succeed, and from the jobs that
 -- replaced the latest 50 jobs to be superseded after a failure in the last hour. The search for those 50 stops after
--- 5,000 superseded jobs, or after 200 that had started.
+-- 5,000 superseded jobs, or after 200 that had started. It also starts from the jobs that follow recent dead letters.
+-- A chain leads through the dead letters of a key, unless an operator has dismissed or redriven them. They count only
+-- if :min_setbacks earlier jobs have failed, because a new request after one failure may follow a repair.
 -- Locks: none.
--- Indexes: job_outcome_finished_idx, job_pk, job_run_pk, job_newer_idx, job_outcome_pk, job_event_pk; it scans
--- recurring_job.
+-- Indexes: job_outcome_finished_idx, job_pk, job_run_pk, job_newer_idx, job_outcome_pk, job_event_pk,
+-- job_outcome_open_idx; it scans recurring_job.
 with recursive candidate as (
   (
     select last_job_id as job_id, name as schedule
@@ -36,28 +38,44 @@ with recursive candidate as (
     where (select true from workhorse.job_event where job_id = begun.job_id and kind = 'attempt-failed' limit 1)
     limit 50
   ) as latest
+  union all
+  select job_id, null
+  from (
+    \ir jobs-after-letters.part.sql
+  ) as newer
 ),
 chain as (
   select
     last.job_id as last_id, last.schedule, run.queue, run.type, last.job_id, 0 as depth, 0 as attempts,
-    cast(null as timestamptz) as finished_at
+    cast(null as timestamptz) as finished_at, false as past_letter
   from (select job_id, max(schedule) as schedule from candidate group by job_id) as last
   cross join lateral (select queue, type from workhorse.job_run where job_id = last.job_id limit 1) as run
   union all
   select
     chain.last_id, chain.schedule, chain.queue, chain.type, earlier.id, chain.depth + 1,
     -- An occurrence is never superseded while it runs, so each of its attempts failed or lost its node.
-    case when chain.schedule is not null then outcome.attempt else 0 end, outcome.finished_at
+    case when chain.schedule is not null then outcome.attempt else 0 end, outcome.finished_at,
+    chain.past_letter or outcome.state = 'failed'
   from chain
-  cross join lateral (select id from workhorse.job where newer_id = chain.job_id order by id desc limit 1) as earlier
+  cross join lateral (
+    select *
+    from (select id, key_mode from workhorse.job where newer_id = chain.job_id limit 100) as replaced
+    order by id desc
+    limit 1
+  ) as earlier
   cross join lateral (select * from workhorse.job_outcome where job_id = earlier.id limit 1) as outcome
-  where chain.depth < 10 and outcome.state = 'superseded'
+  where chain.depth < 10 and (
+    outcome.state = 'superseded'
+    or outcome.state = 'failed' and not outcome.dismissed and earlier.key_mode is not null
+      and (select redrive_of from workhorse.job where job.id = chain.job_id) is null
+  )
 ),
 failed as (
   select
     chain.*, coalesce(setback.at, chain.finished_at) as at, setback.error,
     greatest(chain.attempts, setback.attempt, cast(setback.at is not null as integer)) as setbacks,
-    greatest(chain.attempts, setback.attempt) as failures
+    greatest(chain.attempts, setback.attempt) as failures,
+    count(*) filter (where chain.depth > 0 and setback.attempt > 0) over (partition by chain.last_id) as failed_jobs
   from chain
   left join lateral workhorse.last_setback(chain.job_id) as setback on true
 ),
@@ -66,7 +84,7 @@ latest as (
     last_id, schedule, queue, type, job_id, at, error, sum(setbacks) over whole as setbacks,
     sum(failures) over whole as failures, min(at) over whole as first_at, max(depth) over whole as depth
   from failed
-  where setbacks > 0
+  where setbacks > 0 and (not past_letter or failed_jobs >= :min_setbacks)
   window whole as (partition by last_id)
   order by last_id, error is null, failed.depth
 )

@@ -25,10 +25,15 @@ class NextStepTests {
 	private static final Path WITH_RESTARTS = ON_OWN_SERVERS
 		.resolveSibling("attention/HangingProviderIntegrationTests.java");
 
+	private static final Path WITH_CRASHES = WITH_RESTARTS.resolveSibling("CrashIssuesIntegrationTests.java");
+
+	private static final Path WITH_EVENTS = WITH_RESTARTS.resolveSibling("WaitingSchedulesIntegrationTests.java");
+
 	@Test
 	void eachStepIsFollowedByATest() throws IOException {
 		String tests = Files.readString(IN_A_BROWSER) + Files.readString(ON_OWN_SERVERS)
-				+ Files.readString(HANGING_IN_A_BROWSER) + Files.readString(WITH_RESTARTS);
+				+ Files.readString(HANGING_IN_A_BROWSER) + Files.readString(WITH_RESTARTS)
+				+ Files.readString(WITH_CRASHES) + Files.readString(WITH_EVENTS);
 		assertThat(NextStep.values()).as("steps that no test follows")
 			.filteredOn((step) -> !Pattern.compile("(NextStep\\.|, )" + step.name() + "\\b").matcher(tests).find())
 			.isEmpty();
