@@ -48,6 +48,8 @@
  * handler back.
  * <li>A handler that invokes the key of its own job locks that job until the commit, so
  * make that call last. It cannot invoke its own {@code dedupeKey}; use {@code latest}.
+ * While the job is locked, {@code cancel}, a purge and an erasure wait, but
+ * {@code cancelAndInterrupt}, an abort and a timeout roll the handler back.
  * </ul>
  */
 @NullMarked
