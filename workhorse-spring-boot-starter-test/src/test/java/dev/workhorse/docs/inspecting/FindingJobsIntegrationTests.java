@@ -141,6 +141,26 @@ class FindingJobsIntegrationTests {
 		assertThat(this.jobs.find(later).orElseThrow().runAt()).isAfter(time);
 	}
 
+	@Test
+	void waitingJobsAreCancelledAndDeadLettersRetried() {
+		EnqueueOptions tagged = EnqueueOptions.defaults().tags("customer:7");
+		UUID failed = this.queue.enqueue("label.print", 1, tagged.maxAttempts(1));
+		UUID asleep = this.queue.enqueue("label.print", 2, tagged);
+		this.tester.ignoringFailures().advance(Duration.ofSeconds(20));
+		List<UUID> ids = List.of(failed, asleep, schedule(), this.queue.enqueue("label.print", 3, tagged));
+		assertThat(ids).map(this::state)
+			.containsExactly(JobState.FAILED, JobState.WAITING, JobState.SCHEDULED, JobState.READY);
+		JobSearch search = JobSearch.of(JobFilter.all().tagged("customer:7"));
+		this.jobs.completeBulk(this.jobs.prepareBulk(BulkAction.cancel(), search.waitingToRun()).id(), AUDIT);
+		this.jobs.completeBulk(this.jobs.prepareBulk(BulkAction.retry(), search).id(), AUDIT);
+		assertThat(ids).map(this::state)
+			.containsExactly(JobState.READY, JobState.CANCELLED, JobState.CANCELLED, JobState.CANCELLED);
+	}
+
+	private JobState state(UUID id) {
+		return this.jobs.find(id).orElseThrow().state();
+	}
+
 	private UUID schedule() {
 		// tag::enqueue[]
 		EnqueueOptions options = EnqueueOptions.defaults().tags("customer:7").delay(Duration.ofDays(1));
