@@ -1,7 +1,10 @@
 package dev.workhorse.chaos;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 import dev.workhorse.EnqueueOptions;
@@ -16,11 +19,12 @@ import dev.workhorse.runtime.WorkhorseBuilder;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Operators abort transactional handlers, and release them.
+ * Operators abort transactional handlers, and release some of them. Each node has one
+ * slot for these jobs, and each job has a while-unfinished key.
  */
 final class AbortTraffic implements Traffic {
 
-	private static final String KIND = "aborted";
+	static final String KIND = "aborted";
 
 	private static final Audit AUDIT = new Audit("chaos", "it hangs");
 
@@ -29,6 +33,42 @@ final class AbortTraffic implements Traffic {
 			from stored
 			cross join lateral (select count(*) as postings from posting where job_id = stored.id) as written
 			where type = ? and postings <> 1
+			""";
+
+	private static final String LOST_ATTEMPTS = """
+			select format('%s: attempt %s after %s failures', id, attempt, failures)
+			from stored
+			join workhorse.job_outcome on job_id = id
+			cross join lateral (
+			  select count(*) as failures
+			  from workhorse.job_event
+			  where job_id = stored.id and kind in ('attempt-failed', 'lease-expired')
+			) as timeline
+			where stored.type = ? and attempt > failures + 1
+			""";
+
+	/**
+	 * Finds handlers that began while a released, or unreleased, one ran on their node.
+	 */
+	private static final String SHARED_SLOTS = """
+			with handler as (
+			  select job_id, worker, during, claim.at as claimed_at
+			  from span
+			  join claim using (job_id, fence)
+			  where type = ? and job_id in (select id from workhorse.job)
+			)
+			select format('%s began at %s, while %s ran', later.job_id, lower(later.during), earlier.job_id)
+			from handler as earlier
+			join handler as later using (worker)
+			where earlier.claimed_at < later.claimed_at
+			  and earlier.during @> lower(later.during)
+			  and ? = exists (
+			    select
+			    from workhorse.job_event
+			    where job_id = earlier.job_id
+			      and kind = 'handler-released'
+			      and at between earlier.claimed_at and lower(later.during)
+			  )
 			""";
 
 	/** A job hangs only while it is young, so that a backlog does not prolong the run. */
@@ -46,6 +86,12 @@ final class AbortTraffic implements Traffic {
 			where job_id in (select id from workhorse.job where type = ?)
 			""";
 
+	private static final Duration REPLACEMENT_WAIT = Duration.ofSeconds(5);
+
+	private final AtomicInteger hanging = new AtomicInteger();
+
+	private volatile boolean replaced;
+
 	static Counts counts(JdbcTemplate jdbc) {
 		return jdbc.queryForObject(COUNTS, (row, index) -> new Counts(row.getInt("aborts"), row.getInt("releases")),
 				KIND);
@@ -60,36 +106,48 @@ final class AbortTraffic implements Traffic {
 	public List<HandlerDefinition> handlers(Node node) {
 		return List.of(node.handler(KIND, (work, job) -> {
 			node.jdbc().update("insert into posting (job_id, receipt) values (?, ?)", job.jobId(), job.jobId());
+			Instant began = Instant.now();
 			hang(Duration.ofMillis(node.jdbc().queryForObject(MILLIS_TO_HANG, Long.class, job.jobId())));
+			node.effects().recordSpan(work, job, began);
 			return node.run(work, job);
 		}).inTransaction());
 	}
 
-	// Ignores interrupts, like a handler that is blocked on a socket.
-	private static void hang(Duration time) {
-		long end = System.nanoTime() + time.toNanos();
-		while (Thread.interrupted() || System.nanoTime() - end < 0) {
-			LockSupport.parkNanos(end - System.nanoTime());
+	// Ignores interrupts, like a handler that is blocked on a socket. Until one of this
+	// node's handlers has been replaced, an interrupted one hangs longer, so that even a
+	// slow node learns of its release in time.
+	private void hang(Duration time) {
+		if (this.hanging.incrementAndGet() > 1) {
+			this.replaced = true;
 		}
+		long end = System.nanoTime() + time.toNanos();
+		boolean interrupted = Thread.interrupted();
+		while (System.nanoTime() - end < ((interrupted && !this.replaced) ? REPLACEMENT_WAIT.toNanos() : 0)) {
+			LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
+			interrupted |= Thread.interrupted();
+		}
+		this.hanging.decrementAndGet();
 	}
 
 	@Override
 	public void call(Caller caller) {
 		if (caller.chance(50)) {
-			caller.ask(KIND, Caller.fresh(KIND), (work) -> Answer
-				.of(caller.queue().enqueueWithResult(KIND, work, EnqueueOptions.defaults().queue(KIND))));
+			String subject = ((caller.chance(50)) ? caller.next(KIND) : Caller.fresh(KIND)).subject();
+			caller.ask(KIND, new Work(subject, 1), (work) -> Answer
+				.of(caller.queue().enqueueWithResult(KIND, work, EnqueueOptions.whileUnfinished(subject).queue(KIND))));
 		}
 		else {
-			caller.maintain(KIND, () -> abortAndRelease(caller.jobs()));
+			caller.maintain(KIND, () -> abortAndRelease(caller));
 		}
 	}
 
-	private static void abortAndRelease(Jobs jobs) {
+	private static void abortAndRelease(Caller caller) {
+		Jobs jobs = caller.jobs();
 		jobs.completeBulk(jobs.prepareBulk(BulkAction.abort(), JobSearch.of(JobFilter.all().inQueue(KIND))).id(),
 				AUDIT);
 		jobs.lingeringHandlers()
 			.stream()
-			.filter((handler) -> handler.queue().equals(KIND))
+			.filter((handler) -> handler.queue().equals(KIND) && caller.chance(70))
 			.forEach((handler) -> jobs.releaseLingeringHandlers(handler.jobId(), AUDIT));
 	}
 
@@ -97,6 +155,14 @@ final class AbortTraffic implements Traffic {
 	public void check(Evidence evidence) {
 		evidence.checkRequests(KIND);
 		evidence.check("what an aborted handler wrote is gone, and its job has run again", NOT_ONCE, KIND);
+		evidence.check("an abort costs no attempt", LOST_ATTEMPTS, KIND);
+		evidence.check("a handler keeps its slot until it returns or is released", SHARED_SLOTS, KIND, false);
+		WhileUnfinishedTraffic.checkKeys(evidence, KIND);
+	}
+
+	@Override
+	public Map<String, Integer> situations(JdbcTemplate jdbc, Requests requests) {
+		return Map.of("starts in the slot of a released handler", jdbc.queryForList(SHARED_SLOTS, KIND, true).size());
 	}
 
 	record Counts(int aborts, int releases) {

@@ -72,6 +72,10 @@ final class Caller {
 		return this.workhorse.jobs();
 	}
 
+	DataSource dataSource() {
+		return this.jdbc.getDataSource();
+	}
+
 	RecurringJobs recurringJobs() {
 		return this.workhorse.recurringJobs();
 	}

@@ -3,7 +3,9 @@ package dev.workhorse.chaos;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -11,6 +13,8 @@ import java.util.function.Consumer;
 import javax.sql.DataSource;
 
 import dev.workhorse.runtime.Workhorse;
+
+import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -52,7 +56,8 @@ final class Callers {
 	 * Start a thread that calls only one kind of traffic. The other threads call each
 	 * kind in short bursts.
 	 */
-	void startSteady(Traffic only, Duration interval, DataSource dataSource, long seed) {
+	void startSteady(Class<? extends Traffic> kind, Duration interval, DataSource dataSource, long seed) {
+		Traffic only = this.traffic.stream().filter(kind::isInstance).findFirst().orElseThrow();
 		startThread(newApplication(dataSource), dataSource, seed, (caller) -> {
 			while (this.running) {
 				only.call(caller);
@@ -96,6 +101,20 @@ final class Callers {
 
 	Requests requests() {
 		return this.requests;
+	}
+
+	Map<String, Integer> situations(JdbcTemplate jdbc) {
+		Map<String, Integer> situations = new TreeMap<>();
+		this.traffic.forEach((each) -> situations.putAll(each.situations(jdbc, this.requests)));
+		return situations;
+	}
+
+	List<String> missingSituations(JdbcTemplate jdbc) {
+		return situations(jdbc).entrySet()
+			.stream()
+			.filter((each) -> each.getValue() == 0)
+			.map(Map.Entry::getKey)
+			.toList();
 	}
 
 	/**

@@ -52,7 +52,7 @@ class ChaosIntegrationTests {
 	private static final int DEAD_ATTEMPTS = 20_000;
 
 	private static final List<String> TIMED_QUEUES = List.of("limited", "exclusive", "rated", "ordered", "recurring",
-			"retried", "bulk", "charges", BurstTraffic.KIND);
+			"retried", "bulk", "charges", BurstTraffic.KIND, AbortTraffic.KIND);
 
 	/** What is paused while it logs in must not keep the server from stopping. */
 	private static final Map<String, String> CONFIG = Map.of("fsync", "off", "authentication_timeout", "5s",
@@ -87,8 +87,10 @@ class ChaosIntegrationTests {
 					callers.start(pool(database, proxy, autoCommit), 4, seed);
 				}
 				DataSource steady = pool(database, proxy, true);
-				callers.startSteady(new AbortTraffic(), Duration.ofMillis(200), steady, seed);
-				callers.startSteady(new BurstTraffic(), Duration.ofMillis(300), steady, seed);
+				callers.startSteady(AbortTraffic.class, Duration.ofMillis(200), steady, seed);
+				callers.startSteady(BurstTraffic.class, Duration.ofMillis(300), steady, seed);
+				callers.startSteady(CopyTraffic.class, Duration.ofMillis(400), steady, seed);
+				callers.startSteady(WhileUnfinishedTraffic.class, Duration.ofMillis(400), steady, seed);
 				// races need no faults, but many requests
 				Polling.await("many requests").until(() -> callers.requests().count() > REQUESTS);
 				// under an old snapshot, no request claims its job
@@ -108,6 +110,9 @@ class ChaosIntegrationTests {
 					.ignoreExceptionsMatching(Outages::explain)
 					.until(() -> switches.missingOf(ClaimSwitches.PER_KEY),
 							(missing) -> oldSnapshot || missing.isEmpty());
+				Polling.await("each situation")
+					.ignoreExceptionsMatching(Outages::explain)
+					.until(() -> callers.missingSituations(direct), List::isEmpty);
 				callers.stop();
 				Evidence.awaitEnd(direct);
 				faults.close();
@@ -180,6 +185,7 @@ class ChaosIntegrationTests {
 		System.out.println("Asked for: " + callers.requests());
 		System.out.println("Claimed by requests: " + DirectTraffic.counts(jdbc));
 		System.out.println("By operators: " + AbortTraffic.counts(jdbc));
+		System.out.println("Situations: " + callers.situations(jdbc));
 		System.out.println("Stored: " + jdbc.queryForMap(
 				"""
 						select

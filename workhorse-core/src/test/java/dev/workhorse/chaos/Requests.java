@@ -70,6 +70,10 @@ final class Requests {
 		return this.rows.size();
 	}
 
+	int count(String kind, String outcome) {
+		return this.counts.getOrDefault(kind + " " + outcome, new AtomicInteger()).get();
+	}
+
 	void store(DataSource dataSource) {
 		new JdbcTemplate(dataSource).batchUpdate(STORE, this.rows);
 	}

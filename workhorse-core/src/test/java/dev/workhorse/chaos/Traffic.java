@@ -1,10 +1,13 @@
 package dev.workhorse.chaos;
 
 import java.util.List;
+import java.util.Map;
 
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
+
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * One way to use the product: what callers ask for, how it is handled, and what must hold
@@ -39,6 +42,13 @@ interface Traffic {
 	 */
 	void check(Evidence evidence);
 
+	/**
+	 * Count the situations without which the checks would prove nothing.
+	 */
+	default Map<String, Integer> situations(JdbcTemplate jdbc, Requests requests) {
+		return Map.of();
+	}
+
 	static List<Traffic> all() {
 		return List.of(new RecurringTraffic(), new RetryTraffic(), new BulkTraffic(), new OrderedTraffic(),
 				new RatedTraffic(), new LimitedTraffic(), new BurstTraffic(), new PlainTraffic(),
@@ -46,7 +56,8 @@ interface Traffic {
 				new LatestTraffic(), new SlotTraffic(), new CrowdTraffic(), new EventTraffic(), new FamilyTraffic(),
 				new LinkedTraffic(), new PostingTraffic(), new BatchTraffic(), new SignalTraffic(),
 				new RedriveTraffic(), new FailureTraffic(), new ProviderTraffic(), new ErasureTraffic(),
-				new DirectTraffic(), new EffectTraffic(), new AbortTraffic(), new WhileUnfinishedTraffic());
+				new DirectTraffic(), new EffectTraffic(), new AbortTraffic(), new WhileUnfinishedTraffic(),
+				new CopyTraffic());
 	}
 
 }
