@@ -5,7 +5,7 @@
 -- - a child whose parent is unfinished or has failed;
 -- - a job that reruns a dead letter (a redrive), for 14 days, so that a repeat of that request finds it;
 -- - the last job of a recurring job;
--- - for an hour, the superseded jobs that show that a key or a recurring job keeps failing;
+-- - for an hour, the superseded jobs that show that a recurring job keeps failing;
 -- - a job that a dependent or a callback still needs;
 -- - a dead letter whose failure handler has not finished (see failure_state);
 -- - a job that has taken over the work of an earlier job, while that earlier job is locked. The function

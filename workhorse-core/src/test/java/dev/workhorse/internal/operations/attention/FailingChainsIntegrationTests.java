@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Work that keeps failing is reported, whatever becomes of its earlier jobs.
+ * Work that keeps failing is reported, although newer jobs replace the failed ones.
  */
 @Tag(Kind.EXHAUSTIVE)
 class FailingChainsIntegrationTests extends AbstractFleetTests {
@@ -114,12 +114,21 @@ class FailingChainsIntegrationTests extends AbstractFleetTests {
 	}
 
 	@Test
-	void keyFailsWithoutRetentionAndKeepsItsJobsForAnHourAtMost() {
+	void failingKeyKeepsNoJobPastItsRetention() {
 		startWithoutRetention(this.sync);
 		this.fleet.pass(STEP.multipliedBy(4),
 				() -> this.web.conductor().invoke("sync", "x", InvokeOptions.latest("key")));
 		maintainLater();
-		assertThat(kinds()).containsExactly("failing!");
+		assertThat(this.database.count("job")).isOne();
+	}
+
+	@Test
+	void failedRunsAreKeptForAnHourAtMost() {
+		startWithoutRetention(this.sync.recurring(Recurrence.every(STEP)));
+		this.fleet.pass(STEP.multipliedBy(4));
+		this.web.recurringJobs().pause("sync", ADA);
+		maintainLater();
+		assertThat(this.database.count("job_outcome")).isEqualTo(3);
 
 		this.fleet.jump(Duration.ofHours(1));
 		maintain();
