@@ -10,7 +10,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.workhorse.payload.PayloadException;
 import org.jspecify.annotations.Nullable;
 
@@ -35,38 +37,56 @@ final class CopiedPart {
 	 */
 	private final Map<String, CopiedPart> children = new HashMap<>();
 
-	CopiedPart(JsonNode sent, JsonNode stored, JsonNode written) {
+	/**
+	 * Create a part.
+	 * @param writtenBefore what the class writes after reading the stored JSON
+	 */
+	CopiedPart(JsonNode sent, JsonNode stored, JsonNode written, JsonNode writtenBefore) {
 		this.sent = sent;
-		this.stored = stored;
 		this.written = written;
+		// In another subtype, no member means what it did, so all of them count as edits.
+		this.stored = (isReadAsAnotherClass(stored, writtenBefore)) ? MissingNode.getInstance() : stored;
 		if (sent.isObject()) {
-			addMembers();
+			addMembers(writtenBefore);
 		}
 		else if (sent.isArray()) {
-			addItems();
+			addItems(writtenBefore);
 		}
 	}
 
-	private void addMembers() {
+	/**
+	 * Whether an edit has changed which of the unedited members the class writes.
+	 */
+	private boolean isReadAsAnotherClass(JsonNode stored, JsonNode writtenBefore) {
+		return this.written.isObject() && writtenBefore.isObject() && memberNames(this.written, writtenBefore).stream()
+			.filter((name) -> this.written.has(name) != writtenBefore.has(name))
+			.anyMatch((name) -> ExactJson.isSame(this.sent.path(name), stored.path(name)))
+				&& !ExactJson.isSame(this.sent, stored);
+	}
+
+	static Set<String> memberNames(JsonNode... objects) {
 		Set<String> names = new HashSet<>();
-		Stream.of(this.sent, this.stored, this.written)
-			.forEach((version) -> version.fieldNames().forEachRemaining(names::add));
-		for (String name : names) {
+		Stream.of(objects).forEach((object) -> object.fieldNames().forEachRemaining(names::add));
+		return names;
+	}
+
+	private void addMembers(JsonNode writtenBefore) {
+		for (String name : memberNames(this.sent, this.stored, this.written)) {
 			this.children.put("." + name,
-					new CopiedPart(this.sent.path(name), this.stored.path(name), this.written.path(name)));
+					new CopiedPart(this.sent.path(name), this.stored.path(name), this.written.path(name), writtenBefore.path(name)));
 		}
 	}
 
 	// An item keeps its counterparts when it moves, as after the removal of an earlier
 	// one.
-	private void addItems() {
+	private void addItems(JsonNode writtenBefore) {
 		Set<JsonNode> storedItems = new HashSet<>(ValueRule.elements(this.stored).toList());
 		Set<JsonNode> writtenItems = new HashSet<>(ValueRule.elements(this.written).toList());
 		for (int i = 0; i < this.sent.size(); i++) {
 			JsonNode item = this.sent.get(i);
 			this.children.put("[" + i + "]",
 					new CopiedPart(item, (storedItems.contains(item)) ? item : this.stored.path(i),
-							(writtenItems.contains(item)) ? item : this.written.path(i)));
+							(writtenItems.contains(item)) ? item : this.written.path(i), writtenBefore.path(i)));
 		}
 	}
 
@@ -110,6 +130,31 @@ final class CopiedPart {
 		return !this.stored.isObject() && this.children.values()
 			.stream()
 			.anyMatch((member) -> member.sent.isMissingNode() && !member.written.isNull());
+	}
+
+	/**
+	 * Return the sent JSON, with each edited value as the class writes it, if it does.
+	 */
+	JsonNode withEditsAsWritten() {
+		// A number stays as typed. Java writes 20000000.0 as 2.0E7, which is stored as an integer.
+		if (isUnedited() || this.written.isMissingNode() || (this.sent.isNumber() && this.written.isNumber())) {
+			return this.sent;
+		}
+		if (this.sent instanceof ObjectNode object && this.written.isObject()) {
+			ObjectNode merged = object.objectNode();
+			for (Map.Entry<String, JsonNode> member : object.properties()) {
+				merged.set(member.getKey(), new Place(this, "." + member.getKey()).part().withEditsAsWritten());
+			}
+			return merged;
+		}
+		if (this.sent instanceof ArrayNode list && this.written.isArray() && this.written.size() == list.size()) {
+			ArrayNode merged = list.arrayNode();
+			for (int i = 0; i < list.size(); i++) {
+				merged.add(new Place(this, "[" + i + "]").part().withEditsAsWritten());
+			}
+			return merged;
+		}
+		return this.written;
 	}
 
 	boolean hasUnwrittenMember() {
@@ -158,7 +203,7 @@ final class CopiedPart {
 
 		CopiedPart part() {
 			JsonNode missing = MissingNode.getInstance();
-			return this.owner.children.getOrDefault(this.segment, new CopiedPart(missing, missing, missing));
+			return this.owner.children.getOrDefault(this.segment, new CopiedPart(missing, missing, missing, missing));
 		}
 
 		String memberName() {

@@ -38,7 +38,7 @@ public final class CopiedPayload {
 		this.type = type;
 		this.sent = Reading.of(this.codec, type, sent);
 		this.stored = (stored.equals(sent)) ? this.sent : Reading.of(this.codec, type, stored);
-		this.root = new CopiedPart(this.sent.given(), this.stored.given(), this.sent.written());
+		this.root = new CopiedPart(this.sent.given(), this.stored.given(), this.sent.written(), this.stored.written());
 	}
 
 	public @Nullable Object value() {
@@ -52,6 +52,21 @@ public final class CopiedPayload {
 	public boolean survivesWriting() {
 		return (this.stored.failure() != null || ExactJson.includes(this.stored.written(), this.stored.given()))
 				&& this.root.withDescendants().noneMatch(CopiedPart::hasUnwrittenMember);
+	}
+
+	/**
+	 * Return the JSON to store for a payload that does not survive writing. Its edits still
+	 * go through the class, which may encrypt them, unless the handler would then get other
+	 * values. That cannot be compared if the class writes other JSON each time.
+	 */
+	public String jsonToStore() {
+		if (this.root.isUnedited()) {
+			return this.sent.json();
+		}
+		Reading merged = Reading.of(this.codec, this.type, this.root.withEditsAsWritten().toString());
+		boolean comparable = ExactJson.isSame(this.sent.written(), Reading.write(this.codec, value()));
+		boolean differs = comparable && !ExactJson.isSame(this.sent.written(), merged.written());
+		return (merged.failure() != null || differs) ? this.sent.json() : merged.json();
 	}
 
 	/**

@@ -76,9 +76,9 @@ final class StrictEdits {
 	// Treat all objects with the same members at once, or a list would take one reading
 	// for each item.
 	private boolean clearAwayAllLike(Place disliked) {
-		Set<String> names = memberNames(disliked.owner());
+		Set<String> names = CopiedPart.memberNames(disliked.owner().sent());
 		List<Place> places = this.root.withDescendants()
-			.filter((owner) -> owner.sent().isObject() && memberNames(owner).equals(names))
+			.filter((owner) -> owner.sent().isObject() && CopiedPart.memberNames(owner.sent()).equals(names))
 			.map((owner) -> new Place(owner, disliked.segment()))
 			.filter(this::isExcused)
 			.toList();
@@ -104,12 +104,6 @@ final class StrictEdits {
 		else {
 			object.remove(place.memberName());
 		}
-	}
-
-	private static Set<String> memberNames(CopiedPart part) {
-		Set<String> names = new HashSet<>();
-		part.sent().fieldNames().forEachRemaining(names::add);
-		return names;
 	}
 
 }

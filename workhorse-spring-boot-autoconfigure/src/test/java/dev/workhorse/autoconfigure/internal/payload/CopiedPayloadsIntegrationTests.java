@@ -14,6 +14,8 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.workhorse.autoconfigure.internal.payload.SamplePayloads.Account;
+import dev.workhorse.autoconfigure.internal.payload.SamplePayloads.Iban;
 import dev.workhorse.autoconfigure.internal.payload.SamplePayloads.KeyedLogin;
 import dev.workhorse.autoconfigure.internal.payload.SamplePayloads.Parcel;
 import dev.workhorse.autoconfigure.internal.payload.SamplePayloads.Sample;
@@ -94,6 +96,7 @@ class CopiedPayloadsIntegrationTests {
 			order    | {"lines": ["a"], "eventId": null}                 | "a"        | "a", "b"
 			order    | {"parcels": [], "eventId": null}                  | []         | [{"grams": 1, "heavy": false}]
 			shipment | {"tags": ["a", null]}                             | "a",       | ''
+			method   | {"kind": "card", "number": 7}                     | card", "number | voucher", "cents
 			method   | {"kind": "card", "masked": "…0", "checked": null} | null       | "2030-03-01T00:00:00+01:00"
 			""")
 	void editArrives(String type, String stored, String before, String after) {
@@ -121,6 +124,8 @@ class CopiedPayloadsIntegrationTests {
 					method   | {"kind": "card", "masked": "…1", "number": 7}     | 7       | 7.5          | that this class accepts
 					method   | {"kind": "card", "masked": "…0", "expiry": null}  | expiry  | expiri       | that this class accepts
 					method   | {"kind": "card", "masked": "…0", "expiry": null}  | null    | "31.02.2030" | that this class accepts
+					method   | {"kind": "card", "masked": "…7", "number": 7}     | card    | voucher      | that this class accepts
+					method   | {"kind": "voucher", "cents": 7}                   | voucher | invoice      | that this class accepts
 					methods  | []                                                | []      | [{"kind": "card"}] | 'payload[0]' must be
 					""")
 	void mistakeIsRefused(String type, String stored, String before, String after, String message) {
@@ -145,6 +150,14 @@ class CopiedPayloadsIntegrationTests {
 		String nested = "{\"a\": ".repeat(990) + "1" + "}".repeat(990);
 		String edited = nested.replace('1', '2');
 		assertThat(node.stored(node.copy("map", node.enqueueJson("map", nested), edited))).isEqualTo(edited);
+	}
+
+	@Test
+	void editedMemberIsStoredAsItsClassEncodesIt() {
+		UUID original = node.enqueue("account", new Account("ada", List.of(new Iban("DE11"))));
+		UUID copy = node.copy("account", original, node.stored(original).replaceFirst("encoded:[^\"]*", "DE89"));
+		assertThat(node.stored(copy)).doesNotContain("DE89");
+		assertThat(node.run(copy)).isEqualTo(new Account("ada", List.of(new Iban("DE89"))));
 	}
 
 	@Test

@@ -11,6 +11,7 @@ import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import java.util.function.Function;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -27,6 +29,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.workhorse.JobKey;
 import jakarta.validation.constraints.Size;
 import org.jspecify.annotations.NullUnmarked;
@@ -65,6 +68,7 @@ public final class SamplePayloads {
 					(draw) -> Map.of("city", draw.text(), "grams", draw.number(), "note", draw.text())),
 			sample("stamped", Stamped.class, (draw) -> new Stamped(draw.text())),
 			sample("login", Login.class, (draw) -> Map.of("user", draw.text(), "token", draw.text())),
+			sample("account", Account.class, (draw) -> new Account(draw.text(), List.of(new Iban(draw.text())))),
 			sample("setters", Setters.class, (draw) -> Map.of("name", draw.text(), "other", draw.json())),
 			sample("greeting", Greeting.class, (draw) -> new Greeting(draw.text())),
 			sample("unwritable", Unwritable.class, (draw) -> Map.of("name", draw.text())),
@@ -154,7 +158,7 @@ public final class SamplePayloads {
 
 	@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
 	@JsonSubTypes({ @JsonSubTypes.Type(value = Card.class, name = "card"),
-			@JsonSubTypes.Type(value = Invoice.class, name = "invoice") })
+			@JsonSubTypes.Type(value = Invoice.class, name = "invoice"), @JsonSubTypes.Type(value = Voucher.class, name = "voucher") })
 	interface Method {
 
 	}
@@ -169,6 +173,28 @@ public final class SamplePayloads {
 	}
 
 	record Invoice(Order order) implements Method {
+	}
+
+	record Voucher(int cents) implements Method {
+	}
+
+	record Account(String owner, List<Iban> ibans) {
+	}
+
+	/** Is written with a random nonce, and also reads plain text. */
+	record Iban(String plain) {
+
+		@JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+		static Iban decode(String text) {
+			return new Iban((text.startsWith("encoded:"))
+					? new String(HexFormat.of().parseHex(text.split(":", -1)[2]), StandardCharsets.UTF_8) : text);
+		}
+
+		@JsonValue
+		String encode() {
+			return "encoded:" + UUID.randomUUID() + ":" + HexFormat.of().formatHex(this.plain.getBytes(StandardCharsets.UTF_8));
+		}
+
 	}
 
 	record Chain(Parcel parcel, Chain next) {
