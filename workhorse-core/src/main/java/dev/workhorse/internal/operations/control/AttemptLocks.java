@@ -12,7 +12,6 @@ import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.Session;
 import dev.workhorse.internal.wakeup.WakeUps;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
@@ -51,24 +50,48 @@ final class AttemptLocks {
 	}
 
 	/**
-	 * Lock those of the given jobs that are running.
-	 * @param startedBy the latest start of an attempt, {@code null} for any
+	 * Lock those of the given jobs that are running. An unrelated transaction is waited for
+	 * at least until the leases end.
+	 * @param startedBy the latest start of an attempt
 	 */
-	Result lockJobs(List<UUID> jobIds, @Nullable Instant startedBy) {
-		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(jobIds)).addValue("started_by",
-				(startedBy != null) ? startedBy.toString() : "infinity");
-		return lock(this.session.jdbc().query(FIND_RUNNING_ATTEMPTS, values, Lease::of), false, GRACE);
+	Result lockForAbort(List<UUID> jobIds, Instant startedBy) {
+		Running running = findRunning(jobIds, startedBy.toString());
+		return lock(running.attempts(), false, GRACE, MAX_WAIT_FOR_NODES.plus(running.restOfLease()));
 	}
 
 	/**
-	 * Strengthen the locks of {@link #lockJobs}, so that the attempts have no uncommitted
+	 * Lock a job if it is running. Unlike an abort, an interrupt lets the handler finish
+	 * and commit. So it is rolled back only if the lock outlasts the lease, which no
+	 * heartbeat can renew meanwhile.
+	 */
+	void lockForInterrupt(UUID jobId) {
+		Running running = findRunning(List.of(jobId), "infinity");
+		lock(running.attempts(), false, GRACE.plus(running.restOfLease()), MAX_WAIT_FOR_NODES);
+	}
+
+	private Running findRunning(List<UUID> jobIds, String startedBy) {
+		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(jobIds)).addValue("started_by",
+				startedBy);
+		return this.session.jdbc().extract(FIND_RUNNING_ATTEMPTS, values, (rows) -> {
+			List<Lease> attempts = new ArrayList<>();
+			long leaseMillis = 0;
+			while (rows.next()) {
+				attempts.add(Lease.of(rows, 0));
+				leaseMillis = Math.max(leaseMillis, rows.getLong("lease_ms"));
+			}
+			return new Running(attempts, Duration.ofMillis(leaseMillis));
+		});
+	}
+
+	/**
+	 * Strengthen the locks of {@link #lockForAbort}, so that the attempts have no uncommitted
 	 * step.
 	 */
 	Result excludeSteps(List<Lease> attempts) {
-		return lock(attempts, true, Duration.ZERO);
+		return lock(attempts, true, Duration.ZERO, MAX_WAIT_FOR_NODES);
 	}
 
-	private Result lock(List<Lease> attempts, boolean excludesSteps, Duration grace) {
+	private Result lock(List<Lease> attempts, boolean excludesSteps, Duration grace, Duration maxWait) {
 		if (attempts.isEmpty()) {
 			return new Result(List.of(), List.of());
 		}
@@ -78,12 +101,12 @@ final class AttemptLocks {
 		while (!result.isComplete() && endOfGrace.pauseBeforeNextTry()) {
 			result = tryLockAllOrNone(values);
 		}
-		return (result.isComplete()) ? result : this.session.allOrNothing(() -> askNodesAndLock(values));
+		return (result.isComplete()) ? result : this.session.allOrNothing(() -> askNodesAndLock(values, maxWait));
 	}
 
 	// Asks all attempts, because the handler of one may have locked the job of another.
-	private Result askNodesAndLock(MapSqlParameterSource values) {
-		Deadline end = Deadline.after(MAX_WAIT_FOR_NODES);
+	private Result askNodesAndLock(MapSqlParameterSource values, Duration maxWait) {
+		Deadline end = Deadline.after(maxWait);
 		int announced = 0;
 		do {
 			int asked = this.session.jdbc().query(ASK_TO_UNLOCK, values, Lease::of).size();
@@ -118,6 +141,9 @@ final class AttemptLocks {
 			.forEachRow(TRY_LOCK_ATTEMPTS, values,
 					(row) -> ((row.getBoolean("locked")) ? locked : busy).add(Lease.of(row, 0)));
 		return new Result(locked, busy);
+	}
+
+	private record Running(List<Lease> attempts, Duration restOfLease) {
 	}
 
 	/**

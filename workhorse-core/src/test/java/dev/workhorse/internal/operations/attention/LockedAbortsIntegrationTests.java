@@ -5,7 +5,9 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -142,12 +144,45 @@ class LockedAbortsIntegrationTests extends AbstractProviderTests {
 		start(2, lockingItsOwnJob(transactional));
 		List<UUID> ids = hang(2, List.of(invoke("a"), invoke("b")));
 
+		this.fleet.pass(BEAT.multipliedBy(4));
 		assertThat(withHeartbeats(() -> this.jobs.cancelAndInterrupt(ids.get(0), ADA)))
 			.isEqualTo(CancelOutcome.REQUESTED);
 
 		this.fleet.workUntil(() -> state(ids.get(0)) == JobState.CANCELLED);
 		assertThat(state(ids.get(1))).isEqualTo(JobState.RUNNING);
 		assertThat(this.database.jdbc().queryForList("select from workhorse.job_run for update skip locked")).isEmpty();
+	}
+
+	@Test
+	void interruptLetsAHandlerCommitWithinItsLease() {
+		CountDownLatch answer = new CountDownLatch(1);
+		start(1, inTransaction(true, (key, job) -> {
+			this.begun.add(invoke(key).toString());
+			return this.fleet.blockIn(() -> answer.await(10, TimeUnit.MINUTES));
+		}));
+		UUID id = invoke("acme");
+		this.fleet.workUntil(() -> this.begun.size() == 1);
+		this.jobs.pause("default", ADA);
+		CompletableFuture<CancelOutcome> cancel = call(() -> this.jobs.cancelAndInterrupt(id, ADA));
+		awaitTriesToLock();
+		Loops.advance(Duration.ofSeconds(5), List.of());
+		awaitTriesToLock();
+		node().heartbeat();
+		answer.countDown();
+		assertThat(cancel.join()).isEqualTo(CancelOutcome.ALREADY_FINISHED);
+		assertThat(state(id)).isEqualTo(JobState.SUCCEEDED);
+	}
+
+	@Test
+	void abortWaitsForAStrangerWithinTheLease() throws SQLException {
+		start(1, this.mail);
+		UUID id = hang(1, enqueue(1)).get(0);
+		Connection analyst = lockRun(id);
+		CompletableFuture<Long> abort = askNodes(() -> abort(id));
+		Loops.advance(Duration.ofSeconds(16), List.of());
+		awaitTriesToLock();
+		analyst.commit();
+		assertThat(abort.join()).isOne();
 	}
 
 	@Test
@@ -202,7 +237,7 @@ class LockedAbortsIntegrationTests extends AbstractProviderTests {
 
 		try (Logs logs = new Logs()) {
 			CompletableFuture<BulkProgress> abort = askNodes(() -> apply(BulkAction.abort(), ids));
-			Loops.advance(Duration.ofSeconds(15), List.of());
+			Loops.advance(Duration.ofSeconds(15).plus(BEAT.multipliedBy(3)), List.of());
 
 			assertThat(abort.join()).returns(1L, BulkProgress::applied).returns(1L, BulkProgress::skipped);
 			assertThat(logs.containing("abort again")).singleElement().asString().contains(ids.get(0).toString());
@@ -316,6 +351,17 @@ class LockedAbortsIntegrationTests extends AbstractProviderTests {
 
 	private <T> CompletableFuture<T> call(Supplier<T> action) {
 		return CompletableFuture.supplyAsync(action, this.callers);
+	}
+
+	// Each failed try releases its savepoint. The first one seen may have begun long ago.
+	private void awaitTriesToLock() {
+		Set<String> tries = new HashSet<>();
+		Polling.await("three tries to lock the job").until(() -> {
+			tries.addAll(this.database.jdbc().queryForList("""
+					select cast(query_start as text) from pg_stat_activity
+					where datname = current_database() and query ilike 'release savepoint%'""", String.class));
+			return tries.size() >= 3;
+		});
 	}
 
 	// Starts an action, and skips its grace period.
