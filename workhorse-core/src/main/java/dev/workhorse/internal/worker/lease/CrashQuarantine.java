@@ -8,6 +8,8 @@ import java.util.function.Predicate;
 
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a job that kills its JVM from turning other jobs into dead letters. A job that
@@ -28,6 +30,8 @@ public final class CrashQuarantine {
 	 * crashing nodes keeps other suspected jobs from starting.
 	 */
 	static final Duration MAX_QUARANTINE_DURATION = Duration.ofMinutes(10);
+
+	private static final Logger logger = LoggerFactory.getLogger(CrashQuarantine.class);
 
 	/**
 	 * The attempts that were allowed to start although their jobs are suspected of
@@ -56,6 +60,11 @@ public final class CrashQuarantine {
 			return false;
 		}
 		if (leases.tryStoreAttemptStart(attempt.lease())) {
+			// This node may not live long enough to log the issue about the job.
+			if (isOneCrashFromFailing(attempt)) {
+				logger.warn("Starting job {} of type {}, which was in two node crashes. If this node dies too, "
+						+ "check whether the job exhausts its memory.", attempt.jobId(), attempt.job().type());
+			}
 			return true;
 		}
 		attempt.release();

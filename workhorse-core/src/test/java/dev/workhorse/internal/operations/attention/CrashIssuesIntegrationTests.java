@@ -6,6 +6,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.Tag;
@@ -40,7 +41,7 @@ class CrashIssuesIntegrationTests extends AbstractFleetTests {
 		startAndAwaitCalls(1);
 		crash();
 		assertThat(kinds()).isEmpty();
-		this.web.queue().enqueue("render", "x");
+		UUID bystander = this.web.queue().enqueue("render", "x");
 		startAndAwaitCalls(3);
 		assertThat(kinds()).isEmpty();
 		crash();
@@ -51,8 +52,12 @@ class CrashIssuesIntegrationTests extends AbstractFleetTests {
 		this.fleet.start(List.of(working("render")));
 		this.fleet.pass(LEASE_AND_MORE);
 		assertThat(summaries()).containsExactly("default is paused", "1 × render was in two node crashes");
-		this.web.jobs().resume("default");
-		this.fleet.workUntil(() -> succeeded("render") == 2);
+		try (Logs logs = new Logs()) {
+			this.web.jobs().resume("default");
+			this.fleet.workUntil(() -> succeeded("render") == 2);
+			assertThat(logs.containing("Starting job " + job)).hasSize(1);
+			assertThat(logs.containing(bystander.toString())).isEmpty();
+		}
 		assertThat(kinds()).isEmpty();
 	}
 
