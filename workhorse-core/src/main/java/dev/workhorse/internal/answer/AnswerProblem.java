@@ -36,7 +36,7 @@ public record AnswerProblem(String field, String path, String expected, String f
 	 * lacks. It must not ask to remove the member, which may be a final field.
 	 */
 	InvalidRequestException refusalOfInexactEdit() {
-		return new InvalidRequestException(refusal().field(), "unchanged, or exactly as its class would write it,",
+		return new InvalidRequestException(refusal().field(), "unchanged, or exactly as its class would write it",
 				"computed or read as another value");
 	}
 

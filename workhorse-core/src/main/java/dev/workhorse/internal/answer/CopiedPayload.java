@@ -46,12 +46,17 @@ public final class CopiedPayload {
 	}
 
 	/**
-	 * Whether the JSON that the class writes can stand for the sent JSON. It cannot if
-	 * the class changes the original's JSON, or omits a member, such as a write-only one.
+	 * Whether the JSON that the class writes can stand for the sent JSON. It can if
+	 * it omits no member, such as a write-only one, and the class leaves the original's
+	 * JSON as it is. Otherwise the handler must read the same values from it.
 	 */
 	public boolean survivesWriting() {
-		return (this.stored.failure() != null || ExactJson.includes(this.stored.written(), this.stored.given()))
-				&& this.root.withDescendants().noneMatch(CopiedPart::hasUnwrittenMember);
+		if ((this.stored.failure() != null || ExactJson.includes(this.stored.written(), this.stored.given()))
+				&& this.root.withDescendants().noneMatch(CopiedPart::hasUnwrittenMember)) {
+			return true;
+		}
+		return !this.sent.written().isMissingNode() && FieldEquality.areEqual(value(),
+				Reading.of(this.codec, this.type, ExactJson.asStored(this.sent.written())).value());
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.Map;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -35,6 +36,15 @@ final class ExactJson {
 		}
 		catch (JsonProcessingException ex) {
 			return MissingNode.getInstance();
+		}
+	}
+
+	static String asStored(JsonNode value) {
+		try {
+			return mapper.writer().with(JsonGenerator.Feature.WRITE_BIGDECIMAL_AS_PLAIN).writeValueAsString(value);
+		}
+		catch (JsonProcessingException ex) {
+			return value.toString();
 		}
 	}
 

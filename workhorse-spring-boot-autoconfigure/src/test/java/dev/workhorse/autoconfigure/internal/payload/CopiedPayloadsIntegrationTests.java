@@ -154,10 +154,18 @@ class CopiedPayloadsIntegrationTests {
 
 	@Test
 	void editedMemberIsStoredAsItsClassEncodesIt() {
-		UUID original = node.enqueue("account", new Account("ada", List.of(new Iban("DE11"))));
+		UUID original = node.enqueue("account", Map.of("token", "ada", "ibans", List.of(new Iban("DE11"))));
 		UUID copy = node.copy("account", original, node.stored(original).replaceFirst("encoded:[^\"]*", "DE89"));
 		assertThat(node.stored(copy)).doesNotContain("DE89");
 		assertThat(node.run(copy)).isEqualTo(new Account("ada", List.of(new Iban("DE89"))));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "migrated, plain, iban", "renamed, surname, lastName" })
+	void oldMemberIsStoredInItsNewForm(String type, String oldName, String newName) {
+		UUID original = node.enqueue(type, Map.of(oldName, "x"));
+		assertThat(node.stored(node.copy(type, original, node.stored(original)))).contains(newName)
+			.doesNotContain(oldName);
 	}
 
 	@Test

@@ -68,7 +68,8 @@ public final class SamplePayloads {
 					(draw) -> Map.of("city", draw.text(), "grams", draw.number(), "note", draw.text())),
 			sample("stamped", Stamped.class, (draw) -> new Stamped(draw.text())),
 			sample("login", Login.class, (draw) -> Map.of("user", draw.text(), "token", draw.text())),
-			sample("account", Account.class, (draw) -> new Account(draw.text(), List.of(new Iban(draw.text())))),
+			sample("account", Account.class, (draw) -> Map.of("token", draw.text(), "ibans", List.of(new Iban(draw.text())))),
+sample("migrated", Migrated.class, (draw) -> Map.of("plain", draw.text())),
 			sample("setters", Setters.class, (draw) -> Map.of("name", draw.text(), "other", draw.json())),
 			sample("greeting", Greeting.class, (draw) -> new Greeting(draw.text())),
 			sample("unwritable", Unwritable.class, (draw) -> Map.of("name", draw.text())),
@@ -178,7 +179,18 @@ public final class SamplePayloads {
 	record Voucher(int cents) implements Method {
 	}
 
-	record Account(String owner, List<Iban> ibans) {
+	record Account(@JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String token, List<Iban> ibans) {
+	}
+
+	static class Migrated {
+
+		public Iban iban;
+
+		@JsonProperty
+		void setPlain(String plain) {
+			this.iban = new Iban(plain);
+		}
+
 	}
 
 	/** Is written with a random nonce, and also reads plain text. */
