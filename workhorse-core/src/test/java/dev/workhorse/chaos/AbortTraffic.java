@@ -3,8 +3,6 @@ package dev.workhorse.chaos;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 import dev.workhorse.EnqueueOptions;
@@ -86,11 +84,9 @@ final class AbortTraffic implements Traffic {
 			where job_id in (select id from workhorse.job where type = ?)
 			""";
 
-	private static final Duration REPLACEMENT_WAIT = Duration.ofSeconds(5);
-
-	private final AtomicInteger hanging = new AtomicInteger();
-
-	private volatile boolean replaced;
+	static int startsInReleasedSlots(JdbcTemplate jdbc) {
+		return jdbc.queryForList(SHARED_SLOTS, KIND, true).size();
+	}
 
 	static Counts counts(JdbcTemplate jdbc) {
 		return jdbc.queryForObject(COUNTS, (row, index) -> new Counts(row.getInt("aborts"), row.getInt("releases")),
@@ -113,20 +109,12 @@ final class AbortTraffic implements Traffic {
 		}).inTransaction());
 	}
 
-	// Ignores interrupts, like a handler that is blocked on a socket. Until one of this
-	// node's handlers has been replaced, an interrupted one hangs longer, so that even a
-	// slow node learns of its release in time.
-	private void hang(Duration time) {
-		if (this.hanging.incrementAndGet() > 1) {
-			this.replaced = true;
-		}
+	// Ignores interrupts, like a handler that is blocked on a socket.
+	private static void hang(Duration time) {
 		long end = System.nanoTime() + time.toNanos();
-		boolean interrupted = Thread.interrupted();
-		while (System.nanoTime() - end < ((interrupted && !this.replaced) ? REPLACEMENT_WAIT.toNanos() : 0)) {
-			LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
-			interrupted |= Thread.interrupted();
+		while (Thread.interrupted() || System.nanoTime() - end < 0) {
+			LockSupport.parkNanos(end - System.nanoTime());
 		}
-		this.hanging.decrementAndGet();
 	}
 
 	@Override
@@ -158,11 +146,6 @@ final class AbortTraffic implements Traffic {
 		evidence.check("an abort costs no attempt", LOST_ATTEMPTS, KIND);
 		evidence.check("a handler keeps its slot until it returns or is released", SHARED_SLOTS, KIND, false);
 		WhileUnfinishedTraffic.checkKeys(evidence, KIND);
-	}
-
-	@Override
-	public Map<String, Integer> situations(JdbcTemplate jdbc, Requests requests) {
-		return Map.of("starts in the slot of a released handler", jdbc.queryForList(SHARED_SLOTS, KIND, true).size());
 	}
 
 	record Counts(int aborts, int releases) {

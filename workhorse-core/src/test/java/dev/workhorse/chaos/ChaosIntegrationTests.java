@@ -185,6 +185,7 @@ class ChaosIntegrationTests {
 		System.out.println("Asked for: " + callers.requests());
 		System.out.println("Claimed by requests: " + DirectTraffic.counts(jdbc));
 		System.out.println("By operators: " + AbortTraffic.counts(jdbc));
+		System.out.println("Starts in the slot of a released handler: " + AbortTraffic.startsInReleasedSlots(jdbc));
 		System.out.println("Situations: " + callers.situations(jdbc));
 		System.out.println("Stored: " + jdbc.queryForMap(
 				"""
