@@ -47,9 +47,9 @@
  * right to read {@code pg_locks}, Workhorse cannot see such waits, and always rolls the
  * handler back.
  * <li>A handler that invokes the key of its own job locks that job until the commit, so
- * make that call last. Until then, {@code cancel}, a purge and an erasure wait. An abort or
- * a timeout rolls the handler back, and so does {@code cancelAndInterrupt} once the lease
- * has ended. A handler cannot invoke its own {@code dedupeKey}; use {@code latest}.
+ * make that call last. Until then, {@code cancel}, a purge and an erasure wait. An abort
+ * or a timeout rolls the handler back, and so does {@code cancelAndInterrupt} once the
+ * lease has ended. A handler cannot invoke its own {@code dedupeKey}; use {@code latest}.
  * </ul>
  */
 @NullMarked

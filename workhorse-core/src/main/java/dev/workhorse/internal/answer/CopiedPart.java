@@ -58,9 +58,10 @@ final class CopiedPart {
 	 * Whether an edit has changed which of the unedited members the class writes.
 	 */
 	private boolean isReadAsAnotherClass(JsonNode stored, JsonNode writtenBefore) {
-		return this.written.isObject() && writtenBefore.isObject() && memberNames(this.written, writtenBefore).stream()
-			.filter((name) -> this.written.has(name) != writtenBefore.has(name))
-			.anyMatch((name) -> ExactJson.isSame(this.sent.path(name), stored.path(name)))
+		return this.written.isObject() && writtenBefore.isObject()
+				&& memberNames(this.written, writtenBefore).stream()
+					.filter((name) -> this.written.has(name) != writtenBefore.has(name))
+					.anyMatch((name) -> ExactJson.isSame(this.sent.path(name), stored.path(name)))
 				&& !ExactJson.isSame(this.sent, stored);
 	}
 
@@ -72,8 +73,8 @@ final class CopiedPart {
 
 	private void addMembers(JsonNode writtenBefore) {
 		for (String name : memberNames(this.sent, this.stored, this.written)) {
-			this.children.put("." + name,
-					new CopiedPart(this.sent.path(name), this.stored.path(name), this.written.path(name), writtenBefore.path(name)));
+			this.children.put("." + name, new CopiedPart(this.sent.path(name), this.stored.path(name),
+					this.written.path(name), writtenBefore.path(name)));
 		}
 	}
 
@@ -136,7 +137,8 @@ final class CopiedPart {
 	 * Return the sent JSON, with each edited value as the class writes it, if it does.
 	 */
 	JsonNode withEditsAsWritten() {
-		// A number stays as typed. Java writes 20000000.0 as 2.0E7, which is stored as an integer.
+		// A number stays as typed. Java writes 20000000.0 as 2.0E7, which is stored as an
+		// integer.
 		if (isUnedited() || this.written.isMissingNode() || (this.sent.isNumber() && this.written.isNumber())) {
 			return this.sent;
 		}

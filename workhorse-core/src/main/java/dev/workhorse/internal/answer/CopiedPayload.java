@@ -46,9 +46,9 @@ public final class CopiedPayload {
 	}
 
 	/**
-	 * Whether the JSON that the class writes can stand for the sent JSON. It can if
-	 * it omits no member, such as a write-only one, and the class leaves the original's
-	 * JSON as it is. Otherwise the handler must read the same values from it.
+	 * Whether the JSON that the class writes can stand for the sent JSON. It can if it
+	 * omits no member, such as a write-only one, and the class leaves the original's JSON
+	 * as it is. Otherwise the handler must read the same values from it.
 	 */
 	public boolean survivesWriting() {
 		if ((this.stored.failure() != null || ExactJson.includes(this.stored.written(), this.stored.given()))
@@ -60,9 +60,9 @@ public final class CopiedPayload {
 	}
 
 	/**
-	 * Return the JSON to store for a payload that does not survive writing. Its edits still
-	 * go through the class, which may encrypt them, unless the handler would then get other
-	 * values. That cannot be compared if the class writes other JSON each time.
+	 * Return the JSON to store for a payload that does not survive writing. Its edits
+	 * still go through the class, which may encrypt them, unless the handler would then
+	 * get other values. That cannot be compared if the class writes other JSON each time.
 	 */
 	public String jsonToStore() {
 		if (this.root.isUnedited()) {

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Compares two payloads field by field, because a class may have no {@code equals}, or one
- * that only compares an id.
+ * Compares two payloads field by field, because a class may have no {@code equals}, or
+ * one that only compares an id.
  */
 final class FieldEquality {
 
@@ -61,8 +61,8 @@ final class FieldEquality {
 	}
 
 	/**
-	 * Return the values in a value, or {@code null} if only its {@code equals} can compare
-	 * it.
+	 * Return the values in a value, or {@code null} if only its {@code equals} can
+	 * compare it.
 	 */
 	private static @Nullable Collection<?> parts(Object value) {
 		if (value instanceof Collection<?> items) {
@@ -78,7 +78,8 @@ final class FieldEquality {
 			return optional.stream().toList();
 		}
 		List<Field> fields = new ArrayList<>();
-		ReflectionUtils.doWithFields(value.getClass(), fields::add, (field) -> !Modifier.isStatic(field.getModifiers()));
+		ReflectionUtils.doWithFields(value.getClass(), fields::add,
+				(field) -> !Modifier.isStatic(field.getModifiers()));
 		if (value.getClass().isArray() || !fields.stream().allMatch(Field::trySetAccessible)) {
 			return null;
 		}

@@ -50,8 +50,8 @@ final class AttemptLocks {
 	}
 
 	/**
-	 * Lock those of the given jobs that are running. An unrelated transaction is waited for
-	 * at least until the leases end.
+	 * Lock those of the given jobs that are running. An unrelated transaction is waited
+	 * for at least until the leases end.
 	 * @param startedBy the latest start of an attempt
 	 */
 	Result lockForAbort(List<UUID> jobIds, Instant startedBy) {
@@ -84,8 +84,8 @@ final class AttemptLocks {
 	}
 
 	/**
-	 * Strengthen the locks of {@link #lockForAbort}, so that the attempts have no uncommitted
-	 * step.
+	 * Strengthen the locks of {@link #lockForAbort}, so that the attempts have no
+	 * uncommitted step.
 	 */
 	Result excludeSteps(List<Lease> attempts) {
 		return lock(attempts, true, Duration.ZERO, MAX_WAIT_FOR_NODES);

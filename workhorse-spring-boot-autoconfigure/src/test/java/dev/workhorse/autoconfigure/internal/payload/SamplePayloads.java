@@ -68,8 +68,9 @@ public final class SamplePayloads {
 					(draw) -> Map.of("city", draw.text(), "grams", draw.number(), "note", draw.text())),
 			sample("stamped", Stamped.class, (draw) -> new Stamped(draw.text())),
 			sample("login", Login.class, (draw) -> Map.of("user", draw.text(), "token", draw.text())),
-			sample("account", Account.class, (draw) -> Map.of("token", draw.text(), "ibans", List.of(new Iban(draw.text())))),
-sample("migrated", Migrated.class, (draw) -> Map.of("plain", draw.text())),
+			sample("account", Account.class,
+					(draw) -> Map.of("token", draw.text(), "ibans", List.of(new Iban(draw.text())))),
+			sample("migrated", Migrated.class, (draw) -> Map.of("plain", draw.text())),
 			sample("setters", Setters.class, (draw) -> Map.of("name", draw.text(), "other", draw.json())),
 			sample("greeting", Greeting.class, (draw) -> new Greeting(draw.text())),
 			sample("unwritable", Unwritable.class, (draw) -> Map.of("name", draw.text())),
@@ -159,7 +160,8 @@ sample("migrated", Migrated.class, (draw) -> Map.of("plain", draw.text())),
 
 	@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
 	@JsonSubTypes({ @JsonSubTypes.Type(value = Card.class, name = "card"),
-			@JsonSubTypes.Type(value = Invoice.class, name = "invoice"), @JsonSubTypes.Type(value = Voucher.class, name = "voucher") })
+			@JsonSubTypes.Type(value = Invoice.class, name = "invoice"),
+			@JsonSubTypes.Type(value = Voucher.class, name = "voucher") })
 	interface Method {
 
 	}
@@ -204,7 +206,8 @@ sample("migrated", Migrated.class, (draw) -> Map.of("plain", draw.text())),
 
 		@JsonValue
 		String encode() {
-			return "encoded:" + UUID.randomUUID() + ":" + HexFormat.of().formatHex(this.plain.getBytes(StandardCharsets.UTF_8));
+			return "encoded:" + UUID.randomUUID() + ":"
+					+ HexFormat.of().formatHex(this.plain.getBytes(StandardCharsets.UTF_8));
 		}
 
 	}
