@@ -56,7 +56,8 @@ public final class CopiedPayload {
 			return true;
 		}
 		return !this.sent.written().isMissingNode() && FieldEquality.areEqual(value(),
-				Reading.of(this.codec, this.type, ExactJson.asStored(this.sent.written())).value());
+				Reading.of(this.codec, this.type, ExactJson.asStored(this.sent.written())).value(),
+				Reading.of(this.codec, this.type, this.sent.json()).value());
 	}
 
 	/**

@@ -6,11 +6,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -26,7 +28,21 @@ final class FieldEquality {
 	private FieldEquality() {
 	}
 
-	static boolean areEqual(@Nullable Object one, @Nullable Object other) {
+	/**
+	 * Whether two payloads are equal, apart from values that differ at each reading, such
+	 * as the current time in a field that is not stored.
+	 * @param readAgain another reading of the first payload's JSON
+	 */
+	static boolean areEqual(@Nullable Object one, @Nullable Object other, @Nullable Object readAgain) {
+		Set<Integer> unstable = differences(one, readAgain).orElse(Set.of());
+		return differences(one, other).filter(unstable::containsAll).isPresent();
+	}
+
+	/**
+	 * Return the positions of the values that differ, or nothing if the structures do.
+	 */
+	private static Optional<Set<Integer>> differences(@Nullable Object one, @Nullable Object other) {
+		Set<Integer> positions = new HashSet<>();
 		IdentityHashMap<Object, Object> compared = new IdentityHashMap<>();
 		List<@Nullable Object> lefts = new ArrayList<>(Collections.singleton(one));
 		List<@Nullable Object> rights = new ArrayList<>(Collections.singleton(other));
@@ -37,13 +53,13 @@ final class FieldEquality {
 				continue;
 			}
 			if (left == null || right == null || left.getClass() != right.getClass()) {
-				return false;
+				return Optional.empty();
 			}
 			Object earlier = compared.putIfAbsent(left, right);
 			Collection<?> leftParts = parts(left);
 			if (leftParts == null) {
 				if (!Objects.deepEquals(left, right)) {
-					return false;
+					positions.add(i);
 				}
 			}
 			else if (earlier == null) {
@@ -51,13 +67,13 @@ final class FieldEquality {
 				rights.addAll(Objects.requireNonNull(parts(right)));
 			}
 			else if (earlier != right) {
-				return false;
+				return Optional.empty();
 			}
 			if (lefts.size() != rights.size()) {
-				return false;
+				return Optional.empty();
 			}
 		}
-		return true;
+		return Optional.of(positions);
 	}
 
 	/**

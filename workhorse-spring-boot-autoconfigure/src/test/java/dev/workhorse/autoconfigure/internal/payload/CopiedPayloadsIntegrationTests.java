@@ -161,7 +161,7 @@ class CopiedPayloadsIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "migrated, plain, iban", "renamed, surname, lastName" })
+	@CsvSource({ "migrated, plain, iban", "traced, plain, iban", "renamed, surname, lastName" })
 	void oldMemberIsStoredInItsNewForm(String type, String oldName, String newName) {
 		UUID original = node.enqueue(type, Map.of(oldName, "x"));
 		assertThat(node.stored(node.copy(type, original, node.stored(original)))).contains(newName)

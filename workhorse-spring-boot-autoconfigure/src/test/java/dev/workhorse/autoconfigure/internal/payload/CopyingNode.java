@@ -44,6 +44,7 @@ final class CopyingNode implements AutoCloseable {
 		SamplePayloads.ALL
 			.forEach((sample) -> builder.handler(HandlerDefinition.of(sample.name(), sample.type(), this::receive)));
 		builder.handler(HandlerDefinition.of("keyed", SamplePayloads.KeyedLogin.class, this::receive));
+		builder.handler(HandlerDefinition.of("traced", SamplePayloads.Traced.class, this::receive));
 		this.workhorse = builder.build();
 		this.workhorse.start();
 	}

@@ -195,6 +195,12 @@ public final class SamplePayloads {
 
 	}
 
+	static class Traced extends Migrated {
+
+		final transient UUID reading = UUID.randomUUID();
+
+	}
+
 	/** Is written with a random nonce, and also reads plain text. */
 	record Iban(String plain) {
 
