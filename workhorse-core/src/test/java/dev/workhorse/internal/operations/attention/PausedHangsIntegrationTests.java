@@ -50,6 +50,16 @@ class PausedHangsIntegrationTests extends AbstractProviderTests {
 			.update("insert into workhorse.longest_run (type, run_ms, noted_at) values ('mail', 60000, workhorse.clock())");
 		start(1, this.mail);
 		hang(1, enqueue(3));
+		this.fleet.jump(Duration.ofSeconds(11));
+		this.jobs.pause("default", ADA);
+		this.fleet.jump(Duration.ofSeconds(70));
+		assertThat(kinds()).containsExactly("paused");
+	}
+
+	@Test
+	void backlogBehindALongJobThatHadJustBegunIsOnlyPaused() {
+		start(1, this.mail);
+		hang(1, enqueue(3));
 		this.jobs.pause("default", ADA);
 		this.fleet.jump(Duration.ofSeconds(100));
 		assertThat(kinds()).containsExactly("paused");
@@ -59,6 +69,7 @@ class PausedHangsIntegrationTests extends AbstractProviderTests {
 	void backlogThatOnlyThePauseHoldsBackIsOnlyPaused() {
 		start(2, this.mail);
 		hang(1, enqueue(1));
+		this.fleet.jump(Duration.ofSeconds(11));
 		this.jobs.pause("default", ADA);
 		enqueue(3);
 		this.fleet.jump(Duration.ofSeconds(100));
