@@ -94,6 +94,18 @@ class AbortedNodesIntegrationTests extends AbstractProviderTests {
 		assertThat(node().loop(Heartbeat.class).isFailing()).isFalse();
 	}
 
+	@Test
+	void handlerWhoseJobWasDeletedIsNotListed() {
+		start(1, this.mail);
+		hang(1, enqueue(1));
+
+		this.database.jdbc().execute("delete from workhorse.job_run; delete from workhorse.job");
+		node().heartbeat();
+
+		assertThat(node().parts().owned().lingering().stillRunning()).hasSize(1);
+		assertThat(this.database.count("lingering_handler")).isZero();
+	}
+
 	// As another node does while this one is cut off.
 	private void forgetLingeringHandlers() {
 		this.database.jdbc().update("delete from workhorse.lingering_handler");
