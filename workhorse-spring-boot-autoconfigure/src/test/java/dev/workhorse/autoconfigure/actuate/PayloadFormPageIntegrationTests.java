@@ -86,7 +86,8 @@ class PayloadFormPageIntegrationTests {
 				new Ledger("before", Long.MAX_VALUE, new BigDecimal("0.10000000000000000010"),
 						OffsetDateTime.parse("0026-03-01T00:00:01.123456789-09:30"), LocalTime.parse("10:15:30.5"),
 						Arrays.asList("", null, " a\r\n\"b\": 1 "), Arrays.asList(null, new Address("", null)),
-						new Routing(null), Map.of("__proto__", new BigDecimal("1.10"), "empty", Map.of())));
+						new Routing(null),
+						Map.of("__proto__", Map.of("rate", new BigDecimal("1.10")), "empty", Map.of())));
 		this.browser.fill("title", "after");
 		assertThat(start("Start the copy").payload()).isEqualTo(original.payload().replace("before", "after"));
 	}
@@ -227,7 +228,7 @@ class PayloadFormPageIntegrationTests {
 	}
 
 	record Ledger(String title, long id, BigDecimal amount, OffsetDateTime booked, LocalTime closing,
-			List<String> notes, List<Address> addresses, Routing routing, Map<String, Object> more) {
+			List<String> notes, List<Address> addresses, Routing routing, Map<String, Map<String, BigDecimal>> more) {
 	}
 
 	record Parcel(@NotNull String city, Integer grams) {
