@@ -12,10 +12,10 @@ import org.slf4j.LoggerFactory;
 public final class Benchmarks {
 
 	private static final List<Workload> WORKLOADS = List.of(new RequestsWorkload(), new SteadyWorkload(),
-			new FleetWorkload(), new EnqueueWorkload(), new SingleRequestWorkload(), new EventsWorkload(),
-			new SqlEventsWorkload(), DrainWorkload.noOp(), DrainWorkload.payloads(), new BurstWorkload(),
-			new WorkflowsWorkload(), new GroupWorkload(), new BulkWorkload(), new LatencyWorkload(),
-			new RecurringWorkload(), new BacklogWorkload(), new OldTransactionWorkload(), new OldSnapshotWorkload(),
+			new FleetWorkload(), new EnqueueWorkload(), new EventsWorkload(), new SqlEventsWorkload(),
+			DrainWorkload.noOp(), DrainWorkload.payloads(), new BurstWorkload(), new WorkflowsWorkload(),
+			new GroupWorkload(), new BulkWorkload(), new LatencyWorkload(), new RecurringWorkload(),
+			new BacklogWorkload(), new OldTransactionWorkload(), new OldSnapshotWorkload(),
 			new OldSnapshotLimitsWorkload(), new LimitsWorkload(), new ViewsWorkload(), new IdleWorkload(),
 			new StoresWorkload(), new StoreListWorkload(), new MemoryWorkload(), new NodesWorkload(),
 			new SignalsWorkload(), new FlowWorkload());

@@ -34,16 +34,27 @@ final class ProcessorTime {
 	 * out, so that its earlier time is not subtracted.
 	 */
 	static Supplier<Duration> ofServerFromNow(JdbcTemplate server) {
-		Long session = server.queryForObject("select pg_backend_pid()", Long.class);
-		ProcessHandle postmaster = ProcessHandle.of(Objects.requireNonNull(session))
-			.flatMap(ProcessHandle::parent)
-			.orElseThrow();
+		ProcessHandle postmaster = session(server).parent().orElseThrow();
 		Map<ProcessHandle, Duration> before = postmaster.children()
 			.collect(Collectors.toMap(Function.identity(), ProcessorTime::of));
 		return () -> postmaster.children()
 			.map((process) -> of(process).minus(before.getOrDefault(process, Duration.ZERO)))
 			.filter((spent) -> !spent.isNegative())
 			.reduce(Duration.ZERO, Duration::plus);
+	}
+
+	/**
+	 * Start to measure the process that serves the one connection of a pool.
+	 */
+	static Supplier<Duration> ofSessionFromNow(JdbcTemplate connection) {
+		ProcessHandle session = session(connection);
+		Duration before = of(session);
+		return () -> of(session).minus(before);
+	}
+
+	private static ProcessHandle session(JdbcTemplate jdbc) {
+		Long pid = jdbc.queryForObject("select pg_backend_pid()", Long.class);
+		return ProcessHandle.of(Objects.requireNonNull(pid)).orElseThrow();
 	}
 
 	/**

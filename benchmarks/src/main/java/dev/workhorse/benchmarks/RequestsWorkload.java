@@ -3,6 +3,7 @@ package dev.workhorse.benchmarks;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 import java.util.stream.LongStream;
@@ -14,7 +15,7 @@ import dev.workhorse.runtime.Workhorse;
 
 /**
  * Compares how each system accepts a job with a new key, and how it answers a repeat. No
- * node runs the jobs.
+ * node runs the jobs. A second table has {@link ReturningKeys}.
  */
 final class RequestsWorkload implements Workload {
 
@@ -27,7 +28,9 @@ final class RequestsWorkload implements Workload {
 
 	private static final String REPEAT = "repeat";
 
-	private static final List<String> KINDS = List.of(NEW_KEY, REPEAT);
+	private static final String RETURNING_KEY = "returning-key";
+
+	private static final List<String> KINDS = List.of(NEW_KEY, REPEAT, RETURNING_KEY);
 
 	/** One thread comes first, because it leaves a core to the JIT compiler. */
 	private static final List<Request> REQUESTS = List.of(new Request(NEW_KEY, 1), new Request(NEW_KEY, THREADS),
@@ -61,6 +64,18 @@ final class RequestsWorkload implements Workload {
 			.filter((request) -> cases.of(KINDS).contains(request.kind())
 					&& cases.of(NEW_KEY_THREADS).contains(request.threads()))
 			.toList();
+		StringJoiner tables = new StringJoiner("\n");
+		if (!requests.isEmpty()) {
+			tables.add(compareWithPeers(database, arguments, requests));
+		}
+		if (cases.of(KINDS).contains(RETURNING_KEY) && cases.of(SYSTEMS).contains(JobSystem.WORKHORSE)) {
+			tables.add(new ReturningKeys(database, arguments).table());
+		}
+		return new Section(tables.toString(), null);
+	}
+
+	private String compareWithPeers(BenchmarkDatabase database, Arguments arguments, List<Request> requests) {
+		Cases cases = arguments.cases();
 		Map<JobSystem, FleetNode> nodes = new EnumMap<>(JobSystem.class);
 		for (JobSystem system : cases.of(SYSTEMS)) {
 			system.reset(database);
@@ -80,7 +95,7 @@ final class RequestsWorkload implements Workload {
 		});
 		StringBuilder table = new StringBuilder(HEADER);
 		requests.forEach((request) -> table.append(rows(comparison, request, cases.of(SYSTEMS))));
-		return new Section(table + comparison.warmUpNote(), null);
+		return table + comparison.warmUpNote();
 	}
 
 	private IntSupplier newKeys(FleetNode node) {

@@ -7,9 +7,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.time.Duration;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.locks.LockSupport;
 
 import javax.net.SocketFactory;
 
@@ -20,15 +18,6 @@ import javax.net.SocketFactory;
 public final class RoundTrips extends SocketFactory {
 
 	private static final LongAdder made = new LongAdder();
-
-	private static volatile Duration delay = Duration.ZERO;
-
-	/**
-	 * Make every round trip longer, as if the database were far away.
-	 */
-	static void delay(Duration added) {
-		delay = added;
-	}
 
 	/**
 	 * How many there were so far in this process.
@@ -81,9 +70,6 @@ public final class RoundTrips extends SocketFactory {
 
 				@Override
 				public void write(byte[] bytes, int offset, int length) throws IOException {
-					if (!CountedSocket.this.asked) {
-						LockSupport.parkNanos(delay.toNanos());
-					}
 					CountedSocket.this.asked = true;
 					this.out.write(bytes, offset, length);
 				}

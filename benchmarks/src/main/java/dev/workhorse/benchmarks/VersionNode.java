@@ -13,10 +13,12 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.workhorse.Debounce;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.JobOptions;
 import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.conductor.InvokeRequest;
 import dev.workhorse.handler.Handler;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.runtime.Workhorse;
@@ -33,15 +35,17 @@ public final class VersionNode {
 
 	static final String ANSWER = "rate ";
 
-	static final List<String> CASES = List.of("new-key", "repeat", "replace", "run", "transactional",
-			"total-concurrency", "concurrency-per-key", "ordered", "rate-limit", "rate-limit-per-key", "chain",
-			"steady", "steady-in-transaction", "steady-1000");
+	static final List<String> CASES = List.of("new-key", "first-debounce", "repeat", "replace", "replace-batch", "run",
+			"transactional", "total-concurrency", "concurrency-per-key", "ordered", "rate-limit", "rate-limit-per-key",
+			"chain", "steady", "steady-in-transaction", "steady-1000");
 
 	private static final String QUEUE = JobOptions.DEFAULT_QUEUE;
 
 	private static final String TYPE = "benchmark";
 
 	private static final int KEYS = 1_024;
+
+	private static final int BATCH = 20;
 
 	private static final int UNREACHED_RATE = 1_000_000;
 
@@ -92,9 +96,17 @@ public final class VersionNode {
 			.handler((name.equals("transactional")) ? empty.inTransaction() : empty);
 		return switch (name) {
 			case "new-key" -> call((number) -> enqueue(++this.lastKey));
+			case "first-debounce" -> call((number) -> this.caller.queue()
+				.enqueue(TYPE, Payload.small(number),
+						EnqueueOptions.debounce(Debounce.reset("key " + ++this.lastKey, Duration.ofHours(1)))));
 			case "repeat" -> call((number) -> enqueue(0));
 			case "replace" -> call((number) -> this.caller.conductor()
 				.invoke(TYPE, Payload.small(number), InvokeOptions.latest("key " + number % 50)));
+			case "replace-batch" -> call((number) -> {
+				if (number % BATCH == 0) {
+					replaceBatch(number);
+				}
+			});
 			case "run" -> run(node, 2 * this.jobs, false);
 			case "transactional" -> run(node, this.jobs / 5, false);
 			case "total-concurrency" -> run(node.limitTotal(QUEUE, 1_000), this.jobs, true);
@@ -127,6 +139,13 @@ public final class VersionNode {
 
 	private void enqueue(int number) {
 		this.caller.queue().enqueue(TYPE, Payload.small(number), EnqueueOptions.idempotencyKey("key " + number));
+	}
+
+	private void replaceBatch(int number) {
+		this.caller.conductor()
+			.invokeAll(IntStream.range(0, BATCH)
+				.mapToObj((key) -> new InvokeRequest(TYPE, Payload.small(number), InvokeOptions.latest("key " + key)))
+				.toList());
 	}
 
 	private double call(IntConsumer request) {
