@@ -44,6 +44,10 @@ class KeyGrowthIntegrationTests extends AbstractGrowthTests {
 		this.node.queue().enqueueAll(List.of(new EnqueueRequest("work", "", key)));
 		this.node.conductor().invoke("work", "first", InvokeOptions.dedupeKey("sync"));
 		this.node.conductor().invoke("work", "second", InvokeOptions.dedupeKey("sync"));
+		for (int round = 0; round < 2; round++) {
+			assertThat(this.node.run(this.node.conductor().invoke("work", "", InvokeOptions.latest("index"))))
+				.isPresent();
+		}
 		this.node.jobs().explain("default", "order");
 		this.node.jobs().cancel(job, AUDIT);
 	}

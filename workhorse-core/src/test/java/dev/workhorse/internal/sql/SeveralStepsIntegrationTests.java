@@ -75,6 +75,8 @@ class SeveralStepsIntegrationTests {
 				assertThat(blocked.get()).isEqualTo(job);
 				assertThat(database.payload(job)).isEqualTo("\"last\"");
 				StoredState.SUCCEEDED.bringAbout(database.jdbc(), job);
+				assertThat(node.conductor().invoke(type, "retained", InvokeOptions.dedupeKey("product")))
+					.isEqualTo(job);
 				failAndRedriveOccurrence(node, type);
 			}
 			node.stop(Duration.ZERO);

@@ -98,7 +98,7 @@ class SqlFilesIntegrationTests {
 	/** Those that callers send at any time, not only where a key has expired. */
 	static List<SqlFile> ofCallers() {
 		Pattern hot = Pattern.compile(
-				".*/(accept-.*|(lock-and-)?decide-held|lock-holders|commit-checkpoint|(lock-and-)?replace-waiting|find-(unfinished-)?holder|emit-event)\\.sql");
+				".*/(accept-.*|(lock-and-)?decide-held|lock-holders|commit-checkpoint|(lock-and-)?replace-waiting|take-over-lapsed|find-(\\w+-)?holder|emit-event)\\.sql");
 		return all().stream().filter((file) -> hot.matcher(file.path().toString()).matches()).toList();
 	}
 

@@ -29,6 +29,7 @@ request as materialized (
 \ir judge.part.sql
 \ir replace.part.sql
 \ir supersede.part.sql,
+\ir follow.part.sql,
 \ir take-over.part.sql
 select
   decided.outcome, coalesce(accepted.id, held.id) as job_id, held.key_fingerprint,
