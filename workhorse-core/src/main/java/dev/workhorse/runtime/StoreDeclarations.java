@@ -57,7 +57,8 @@ final class StoreDeclarations {
 	 * @param worker this node's worker, {@code null} if the store is not started
 	 */
 	void compareStoredWithDeclared(Collection<HandlerDefinition> handlers, @Nullable WorkerPool worker) {
-		UUID restorer = (this.workerEnabled && worker != null && worker.hasUnbrokenHeartbeats()) ? worker.id() : null;
+		UUID restorer = (this.workerEnabled && worker != null && worker.health().hasUnbrokenHeartbeats()) ? worker.id()
+				: null;
 		this.subscriptions.renewLeases(handlers, restorer != null);
 		if (restorer != null) {
 			this.failureHandlers.reconcileAndRestoreOptions(handlers, restorer);
