@@ -137,7 +137,18 @@ class ReturningKeyIntegrationTests extends AbstractStoreTests {
 		Call.DEDUPE.send(this.caller, "key");
 		runDue();
 		Call.DEDUPE.send(this.caller, "key");
+		Call.DEDUPE.send(this.caller, "key");
 		assertThat(statementsOf(() -> Call.DEDUPE.send(this.caller, "key"))).containsExactly("lock-and-decide-held");
+	}
+
+	@Test
+	void nodeStopsGuessingThatDedupeKeysNeedTheLargeStatement() {
+		Call.DEDUPE.send(this.caller, "retained");
+		runDue();
+		for (String key : List.of("retained", "first", "first", "second")) {
+			Call.DEDUPE.send(this.caller, key);
+		}
+		assertThat(statementsOf(() -> Call.DEDUPE.send(this.caller, "second"))).containsExactly("replace-waiting");
 	}
 
 	@Test
