@@ -93,7 +93,7 @@ public final class LinkQueries {
 	}
 
 	private Stream<LinkedJob> stream(SqlStatement statement, UUID jobId, MapSqlParameterSource values) {
-		List<LinkedJobAtPosition> first = this.transaction.query(statement,
+		List<LinkedJobAtPosition> first = this.transaction.queryWithGenericPlan(statement,
 				values.addValue("id", jobId).addValue("max_jobs", PAGE_SIZE), this::read);
 		if (first.isEmpty() && isGroupCallback(jobId).isEmpty()) {
 			throw unknownJobException(jobId);
@@ -108,8 +108,8 @@ public final class LinkQueries {
 		if (page.size() < PAGE_SIZE) {
 			return List.of();
 		}
-		return this.transaction.query(statement, values.addValue("after", page.get(PAGE_SIZE - 1).position()),
-				this::read);
+		return this.transaction.queryWithGenericPlan(statement,
+				values.addValue("after", page.get(PAGE_SIZE - 1).position()), this::read);
 	}
 
 	private LinkedJobAtPosition read(ResultSet row, int index) throws SQLException {

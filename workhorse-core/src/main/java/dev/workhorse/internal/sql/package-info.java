@@ -23,6 +23,10 @@
  * server shows this.
  * <li>The starter's worker connections disable sequential and bitmap scans and force
  * generic plans, since planning costs more than a small claim.
+ * <li>The application's pool lacks these settings, so PostgreSQL plans many statements at
+ * each call, above all those with arrays. Run them through {@code
+ * SchemaJdbc.withGenericPlans()}, or put the settings on the stored function ({@code
+ * ApplicationPlansIntegrationTests}).
  * </ul>
  */
 @NullMarked

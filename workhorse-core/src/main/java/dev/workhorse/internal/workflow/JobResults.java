@@ -89,7 +89,8 @@ public final class JobResults {
 	}
 
 	private @Nullable EndedJob find(UUID jobId) {
-		List<EndedJob> found = this.transaction.execute((session) -> EndedJob.find(session.jdbc(), List.of(jobId)));
+		List<EndedJob> found = this.transaction
+			.execute((session) -> EndedJob.find(session.jdbc().withGenericPlans(), List.of(jobId)));
 		return (found.isEmpty()) ? null : found.get(0);
 	}
 

@@ -72,7 +72,7 @@ final class AttemptLocks {
 	private Running findRunning(List<UUID> jobIds, String startedBy) {
 		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(jobIds)).addValue("started_by",
 				startedBy);
-		return this.session.jdbc().extract(FIND_RUNNING_ATTEMPTS, values, (rows) -> {
+		return this.session.jdbc().withGenericPlans().extract(FIND_RUNNING_ATTEMPTS, values, (rows) -> {
 			List<Lease> attempts = new ArrayList<>();
 			long leaseMillis = 0;
 			while (rows.next()) {
@@ -138,6 +138,7 @@ final class AttemptLocks {
 		List<Lease> locked = new ArrayList<>();
 		List<Lease> busy = new ArrayList<>();
 		this.session.jdbc()
+			.withGenericPlans()
 			.forEachRow(TRY_LOCK_ATTEMPTS, values,
 					(row) -> ((row.getBoolean("locked")) ? locked : busy).add(Lease.of(row, 0)));
 		return new Result(locked, busy);
