@@ -9,9 +9,12 @@ import java.util.UUID;
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.workhorse.Debounce;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.conductor.EmitOptions;
+import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.conductor.InvokeRequest;
 import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
@@ -42,9 +45,9 @@ class ApplicationPlansIntegrationTests {
 
 	/**
 	 * The driver prepares a statement at its fifth use, and PostgreSQL then plans it five
-	 * more times.
+	 * more times. Keys come back only from the second round on.
 	 */
-	private static final int WARM_UP_ROUNDS = 11;
+	private static final int WARM_UP_ROUNDS = 12;
 
 	private static final int STORED = 20_000;
 
@@ -64,7 +67,7 @@ class ApplicationPlansIntegrationTests {
 			Map.entry("try-lock-attempts", "is true as locked"), Map.entry("find-ended-jobs", "with recursive ended"),
 			Map.entry("list-dependents", "link.job_id as position"),
 			Map.entry("list-prerequisites", "link.place as position"),
-			Map.entry("pass_on_origins", "select workhorse.pass_on_origins"));
+			Map.entry("pass_on_origins", "select workhorse.pass_on_origins(array["));
 
 	private static OwnPostgresServer server;
 
@@ -168,6 +171,16 @@ class ApplicationPlansIntegrationTests {
 		this.node.queue().enqueueAll(Collections.nCopies(3, later));
 		this.node.workflows().progress(this.node.workflows().enqueueGroup(later, List.of(later, later)).jobId());
 		this.node.conductor().emit("paid", "", EmitOptions.dedupeKey(parent.toString()));
+		useKeysAgain();
+	}
+
+	private void useKeysAgain() {
+		run(this.node.conductor().invoke("work", "", InvokeOptions.latest("product")));
+		run(this.node.queue().enqueue("work", "", EnqueueOptions.whileUnfinished("export")));
+		this.node.conductor().invoke("work", "", InvokeOptions.throttle(HOUR, "report"));
+		this.node.queue()
+			.enqueue("work", "", EnqueueOptions.debounce(Debounce.reset(UUID.randomUUID().toString(), HOUR)));
+		this.node.conductor().invokeAll(List.of(new InvokeRequest("work", "", InvokeOptions.dedupeKey("waiting"))));
 	}
 
 	private String handle(String payload, JobContext job) {

@@ -7,8 +7,11 @@ with moment as materialized (
 ),
 request as (
   select *
-  from unnest(cast(:key_hash as bytea[]), cast(:key_mode as text[]), cast(:follow_up as boolean[]))
-    with ordinality as given (key_hash, key_mode, follow_up, ord)
+  -- The subqueries hide the number of requests. Otherwise a plan for few would look cheaper than the cached one, and
+  -- PostgreSQL would plan this at each call.
+  from unnest(
+    (select cast(:key_hash as bytea[])), (select cast(:key_mode as text[])), (select cast(:follow_up as boolean[]))
+  ) with ordinality as given (key_hash, key_mode, follow_up, ord)
 ),
 \ir held.part.sql,
 locked as materialized (
