@@ -48,6 +48,9 @@ final class JobHandOver {
 			.batches()
 			.formBatches(forBatches, forBatches.size(), this.runner);
 		this.dispatched.addBatches(batches, sentAt);
+		if (this.dispatcher.claimer().parkFollowingJobs(jobs)) {
+			this.dispatcher.wake();
+		}
 		return single.size() + batches.size();
 	}
 

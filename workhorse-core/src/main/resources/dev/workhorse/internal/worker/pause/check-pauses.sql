@@ -25,7 +25,7 @@ select
   case
     when
       \ir probe-is-due.part.sql
-    then (select true from workhorse.job_run where queue = queue_control.queue and state = 'ready' limit 1)
+    then (select true from workhorse.unparked_jobs(queue_control.queue, 1) limit 1)
   end as probe_due,
   case
     when next.at > moment.at and isfinite(next.at) then ceil(date_part('epoch', next.at - moment.at) * 1000)

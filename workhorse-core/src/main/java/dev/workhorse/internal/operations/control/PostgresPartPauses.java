@@ -1,0 +1,160 @@
+package dev.workhorse.internal.operations.control;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.PrintableText;
+import dev.workhorse.internal.sql.AuditValues;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.wakeup.WakeUps;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.PartPause;
+import dev.workhorse.operations.PartPauses;
+import dev.workhorse.operations.QueuePart;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Stores the pauses that operators give to job types and concurrency keys. The workers
+ * then park and return the jobs.
+ */
+public final class PostgresPartPauses implements PartPauses {
+
+	private static final Logger logger = LoggerFactory.getLogger(PostgresPartPauses.class);
+
+	private static final SqlStatement PAUSE_PART = SqlStatement.load(PostgresPartPauses.class, "pause-part.sql");
+
+	private static final SqlStatement RESUME_PART = SqlStatement.load(PostgresPartPauses.class, "resume-part.sql");
+
+	private static final SqlStatement LIST_PART_PAUSES = SqlStatement.load(PostgresPartPauses.class,
+			"list-part-pauses.sql");
+
+	private final CallerTransaction transaction;
+
+	private final WakeUps wakeUps;
+
+	public PostgresPartPauses(CallerTransaction transaction, WakeUps wakeUps) {
+		this.transaction = transaction;
+		this.wakeUps = wakeUps;
+	}
+
+	@Override
+	public Result pause(QueuePart part, Audit audit) {
+		return store(part, null, audit);
+	}
+
+	@Override
+	public Result pause(QueuePart part, Instant until, Audit audit) {
+		return store(part, Bounds.time("until", until), audit);
+	}
+
+	private Result store(QueuePart part, @Nullable Instant until, Audit audit) {
+		MapSqlParameterSource values = values(part, audit).addValue("until",
+				(until != null) ? until.toString() : "infinity");
+		Attempted attempted = this.transaction.write("pause a type or key", PAUSE_PART, values, Attempted::read).get(0);
+		throwIfRefused(attempted, part, until);
+		Result result = new Paused(attempted.outcome().equals("stored"), warnings(attempted, part));
+		this.transaction.afterCommit(() -> {
+			this.wakeUps.revokeClaimsAhead();
+			this.wakeUps.pauseChanged();
+			if (result.isChanged()) {
+				logger.info("Pausing {} until {}, as {} requests", part, Objects.toString(until, "it is resumed"),
+						PrintableText.of(audit.by()));
+			}
+			// A customer without jobs is ordinary, and so is a worker that is scaled to
+			// zero.
+			if (attempted.isServed() && !attempted.isHandled()) {
+				logger.warn(unhandledWarning(part));
+			}
+		});
+		return result;
+	}
+
+	private static void throwIfRefused(Attempted attempted, QueuePart part, @Nullable Instant until) {
+		if (until != null && !until.isAfter(attempted.at())) {
+			throw new InvalidRequestException("until", "later than the current time " + attempted.at(),
+					until.toString());
+		}
+		if (attempted.olderNode() != null) {
+			throw new IllegalStateException(("Cannot pause %s, because %s has an older release and would still run "
+					+ "these jobs; pause the whole queue, or upgrade or stop that node")
+				.formatted(part, PrintableText.of(attempted.olderNode())));
+		}
+		if (attempted.outcome().equals("too-many")) {
+			throw new IllegalStateException(("Cannot pause %s, because operators have already paused 1,000 %s; "
+					+ "resume one of them, or pause the whole queue")
+				.formatted(part, (part.concurrencyKey() != null) ? "keys" : "types"));
+		}
+	}
+
+	private static List<String> warnings(Attempted attempted, QueuePart part) {
+		List<String> warnings = new ArrayList<>();
+		if (!attempted.isHandled()) {
+			warnings.add(unhandledWarning(part));
+		}
+		if (part.concurrencyKey() != null && !attempted.keyHasJobs()) {
+			warnings.add("No unfinished job in queue '%s' has this concurrency key. Check its spelling; "
+				.formatted(PrintableText.of(part.queue())) + "the pause also covers future jobs.");
+		}
+		return List.copyOf(warnings);
+	}
+
+	private static String unhandledWarning(QueuePart part) {
+		return "No live node runs jobs of %s. Check the spelling; the pause also covers future jobs.".formatted(part);
+	}
+
+	@Override
+	public boolean resume(QueuePart part, Audit audit) {
+		boolean resumed = this.transaction.writeAndReportIfChanged("resume a type or key", RESUME_PART,
+				values(part, audit));
+		if (resumed) {
+			this.transaction.afterCommit(() -> {
+				this.wakeUps.pauseChanged();
+				logger.info("Resuming {}, as {} requests", part, PrintableText.of(audit.by()));
+			});
+		}
+		return resumed;
+	}
+
+	@Override
+	public List<PartPause> list() {
+		return this.transaction.queryMany(LIST_PART_PAUSES, new MapSqlParameterSource("max_rows", Jobs.COUNT_LIMIT),
+				StoredPartPause::read);
+	}
+
+	private static MapSqlParameterSource values(QueuePart part, Audit audit) {
+		return AuditValues.of(audit)
+			.addValue("queue", part.queue())
+			.addValue("type", Objects.requireNonNullElse(part.type(), ""))
+			.addValue("key", Objects.requireNonNullElse(part.concurrencyKey(), ""));
+	}
+
+	/**
+	 * The row of {@code pause-part.sql}.
+	 */
+	private record Attempted(Instant at, String outcome, @Nullable String olderNode, boolean isServed,
+			boolean isHandled, boolean keyHasJobs) {
+
+		static Attempted read(ResultSet row, int index) throws SQLException {
+			return new Attempted(SqlValues.instant(row, "at"), row.getString("outcome"), row.getString("older_node"),
+					row.getBoolean("served"), row.getBoolean("handled"), row.getBoolean("key_has_jobs"));
+		}
+
+	}
+
+	private record Paused(boolean isChanged, List<String> warnings) implements Result {
+	}
+
+}

@@ -1,0 +1,69 @@
+-- Stores the pause of a type or a concurrency key; an empty one matches all jobs. An operator replaces an earlier pause
+-- of the same part, and a handler can only extend it. Returns 'stored', 'unchanged' or 'too-many'.
+-- Each source has one bound for keys and one for types, so that paused keys cannot keep anybody from pausing a type.
+-- Locks: the row in part_pause, and waits for it. Indexes: part_pause_pk, part_pause_rank_uq, job_run_ready_idx.
+-- This is a stored function because it must draw another rank if a concurrent pause has taken its own.
+create function workhorse.store_part_pause(
+  of_queue text, of_type text, of_key text, ends_at timestamptz, of_source text, actor text, why text
+) returns text
+language plpgsql volatile
+set enable_seqscan = off
+set enable_bitmapscan = off
+set jit = off
+as $$
+declare
+  stored workhorse.part_pause;
+  moment timestamptz;
+  drawn smallint;
+begin
+  for tries in 1..1000 loop
+    select * into stored
+    from workhorse.part_pause
+    where (queue, type, concurrency_key) = (of_queue, of_type, of_key)
+    for no key update;
+    moment := workhorse.clock();
+    if (stored.source, stored.until) = (of_source, ends_at) or (of_source = 'handler' and stored.until >= ends_at) then
+      return 'unchanged';
+    end if;
+    if (stored.source = of_source and stored.until > moment) is not true and (
+      select count(*) >= 1000
+      from workhorse.part_pause
+      where source = of_source and (concurrency_key = '') = (of_key = '') and until > moment
+    ) then
+      return 'too-many';
+    end if;
+    if stored.id is not null then
+      update workhorse.part_pause
+      set id = case when until > moment then id else gen_random_uuid() end,
+          paused_at = case when until > moment then paused_at else moment end,
+          until = ends_at, source = of_source, paused_by = actor, reason = why
+      where (queue, type, concurrency_key) = (of_queue, of_type, of_key);
+      return 'stored';
+    end if;
+    drawn := workhorse.last_claimed_rank() + 1 + floor(random() * 32000);
+    -- Jobs of an ended pause may still be parked at that rank, and the new pause would keep them there.
+    insert into workhorse.part_pause (
+      id, queue, type, concurrency_key, rank, paused_at, until, source, paused_by, reason
+    )
+    select gen_random_uuid(), of_queue, of_type, of_key, drawn, moment, ends_at, of_source, actor, why
+    where (
+      select true
+      from (values (false), (true)) as kind (keyless)
+      cross join lateral (
+        select
+        from workhorse.job_run
+        where job_run.queue = of_queue and job_run.state = 'ready'
+          and (job_run.concurrency_key is null) = kind.keyless and -job_run.priority = drawn
+        order by job_run.run_at
+        limit 1
+      ) as parked
+      limit 1
+    ) is null
+    on conflict do nothing;
+    if found then
+      return 'stored';
+    end if;
+  end loop;
+  return 'too-many';
+end
+$$;

@@ -1,0 +1,320 @@
+package dev.workhorse.internal.worker.pause;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.handler.RetryLaterException;
+import dev.workhorse.internal.operations.AbstractStoreTests;
+import dev.workhorse.internal.worker.Logs;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.PartPause;
+import dev.workhorse.operations.PartPauses;
+import dev.workhorse.operations.QueuePart;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.tuple;
+
+/**
+ * Operators and handlers pause one job type or one concurrency key.
+ */
+class PartPausesIntegrationTests extends AbstractStoreTests {
+
+	private static final QueuePart WORK = QueuePart.ofType("default", "work");
+
+	private static final QueuePart ACME = QueuePart.ofKey("default", "acme");
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.frozenAt(START);
+
+	private final PartPauses pauses = this.jobs.partPauses();
+
+	PartPausesIntegrationTests() {
+		super(database);
+		handle("mail", (payload, job) -> effect(payload));
+		handle("limited", (payload, job) -> {
+			if (this.down) {
+				throw (payload.equals("type")) ? RetryLaterException.pausingType("503", HOUR)
+						: RetryLaterException.pausingKey("429", HOUR);
+			}
+			return effect(payload);
+		});
+	}
+
+	@Test
+	void pausedTypeWaitsWhileOthersGoOnAndKeepsItsOrder() {
+		send("work", "first", null);
+		this.node.queue().enqueue("work", "urgent", NOW.priority(5));
+		assertThat(this.pauses.pause(WORK, ADA).isChanged()).isTrue();
+		UUID later = send("work", "later", "acme");
+		send("mail", "mail", "acme");
+		runDue();
+		assertThat(this.effects).containsExactly("mail");
+		assertThat(state(later)).isEqualTo(JobState.READY);
+		assertThat(job(later).attempt()).isZero();
+
+		assertThat(this.pauses.resume(WORK, ADA)).isTrue();
+		assertThat(this.pauses.resume(WORK, ADA)).isFalse();
+		runDue();
+		assertThat(this.effects).containsExactly("mail", "urgent", "first", "later");
+	}
+
+	@Test
+	void pausesAddUpAndEachIsResumedByItself() {
+		QueuePart mailsOfBob = QueuePart.ofTypeAndKey("default", "mail", "bob");
+		List.of(WORK, ACME, mailsOfBob).forEach((part) -> this.pauses.pause(part, ADA));
+		send("work", "work of acme", "acme");
+		send("work", "work of bob", "bob");
+		send("mail", "mail of bob", "bob");
+		send("mail", "mail of eve", "eve");
+		runDue();
+		assertThat(this.pauses.list()).extracting(PartPause::part, PartPause::waitingJobs)
+			.containsExactly(tuple(ACME, 1L), tuple(mailsOfBob, 1L), tuple(WORK, 2L));
+		this.pauses.resume(WORK, ADA);
+		runDue();
+		assertThat(this.effects).containsExactly("mail of eve", "work of bob");
+		this.pauses.resume(ACME, ADA);
+		runDue();
+		assertThat(this.effects).containsExactly("mail of eve", "work of bob", "work of acme");
+	}
+
+	@Test
+	void pauseOfAnotherQueueChangesNothing() {
+		this.pauses.pause(QueuePart.ofType("other", "work"), ADA);
+		run("work", NOW);
+		assertThat(this.effects).containsExactly("work");
+	}
+
+	@Test
+	void pauseEndsAtItsTime() {
+		this.pauses.pause(ACME, database.clock().now().plus(HOUR), ADA);
+		send("work", "late", "acme");
+		advanceAndRun(HOUR.minusSeconds(1));
+		assertThat(this.effects).isEmpty();
+		advanceAndRun(Duration.ofSeconds(1));
+		assertThat(this.effects).containsExactly("late");
+		assertThat(database.count("part_pause")).isZero();
+	}
+
+	@Test
+	void pauseAgainBeforeAWorkerHasEndedTheLastOneKeepsItsJobs() {
+		this.pauses.pause(ACME, ADA);
+		send("work", "parked", "acme");
+		runDue();
+		UUID first = this.pauses.list().get(0).id();
+		this.pauses.resume(ACME, ADA);
+		assertThat(this.pauses.list()).isEmpty();
+		database.clock().advance(HOUR);
+		assertThat(this.pauses.pause(ACME, ADA).isChanged()).isTrue();
+		assertThat(this.pauses.pause(ACME, ADA).isChanged()).isFalse();
+		runDue();
+		assertThat(this.effects).isEmpty();
+		assertThat(this.pauses.list()).singleElement()
+			.returns(database.clock().now(), PartPause::pausedAt)
+			.doesNotReturn(first, PartPause::id);
+	}
+
+	@Test
+	void pauseBelongsToTheCallersTransaction() {
+		database.transaction().executeWithoutResult((status) -> {
+			this.pauses.pause(WORK, ADA);
+			status.setRollbackOnly();
+		});
+		run("work", NOW);
+		assertThat(this.effects).containsExactly("work");
+	}
+
+	@Test
+	void concurrentPausesThatDrawTheSameRankGetDifferentOnes() {
+		CompletableFuture<Void> second = database.transaction().execute((status) -> {
+			pauseWithFixedSeed(WORK);
+			CompletableFuture<Void> waiting = CompletableFuture
+				.runAsync(() -> database.transaction().executeWithoutResult((other) -> pauseWithFixedSeed(ACME)));
+			database.awaitLockWaiters(1);
+			return waiting;
+		});
+		second.join();
+		assertThat(this.pauses.list()).hasSize(2);
+	}
+
+	@Test
+	void newPauseDoesNotInheritTheParkedJobsOfAnEndedOne() {
+		database.transaction().executeWithoutResult((status) -> pauseWithFixedSeed(WORK));
+		run("work", NOW);
+		// as when a node dies while it returns the jobs
+		database.jdbc().update("delete from workhorse.part_pause");
+		database.transaction().executeWithoutResult((status) -> pauseWithFixedSeed(ACME));
+		// The end of any pause makes the node look at all parked jobs.
+		this.pauses.pause(QueuePart.ofType("default", "mail"), database.clock().now().plus(HOUR), ADA);
+		advanceAndRun(HOUR);
+		assertThat(this.effects).containsExactly("work");
+	}
+
+	private void pauseWithFixedSeed(QueuePart part) {
+		database.jdbc().execute("select setseed(0.5)");
+		this.pauses.pause(part, ADA);
+	}
+
+	@Test
+	void parkedJobCanBeReplacedMovedAndCancelled() {
+		this.pauses.pause(ACME, ADA);
+		InvokeOptions.Schedulable latest = InvokeOptions.latest("product");
+		UUID moved = invoke("work", latest.concurrencyKey("acme"));
+		UUID cancelled = send("mail", "cancelled", "acme");
+		runDue();
+		assertThat(invoke("work", latest.concurrencyKey("bob"))).isEqualTo(moved);
+		this.jobs.cancel(cancelled, ADA);
+		runDue();
+		assertThat(this.effects).containsExactly("work");
+		assertThat(state(cancelled)).isEqualTo(JobState.CANCELLED);
+	}
+
+	@Test
+	void handlerPausesItsKeyWithoutUsingAnAttempt() {
+		send("limited", "key", "acme");
+		send("mail", "mail of acme", "acme");
+		send("mail", "mail of bob", "bob");
+		runDue();
+		assertThat(this.effects).containsExactly("mail of bob");
+		assertThat(this.pauses.list()).extracting(PartPause::part, PartPause::source, PartPause::by, PartPause::until)
+			.containsExactly(tuple(ACME, "handler", "limited", database.clock().now().plus(HOUR)));
+		this.down = false;
+		advanceAndRun(HOUR);
+		assertThat(this.effects).containsExactlyInAnyOrder("mail of bob", "mail of acme", "key");
+	}
+
+	@Test
+	void handlerPausesItsType() {
+		send("limited", "type", "acme");
+		runDue();
+		assertThat(this.pauses.list()).extracting(PartPause::part)
+			.containsExactly(QueuePart.ofType("default", "limited"));
+	}
+
+	@Test
+	void handlerWithoutAKeyOnlyPostponesItsJob() {
+		UUID job = send("limited", "key", null);
+		runDue();
+		assertThat(this.pauses.list()).isEmpty();
+		assertThat(state(job)).isEqualTo(JobState.SCHEDULED);
+	}
+
+	@Test
+	void handlerDoesNotShortenTheOperatorsPause() {
+		handle("late", (payload, job) -> {
+			this.pauses.pause(ACME, ADA);
+			throw RetryLaterException.pausingKey("429", HOUR);
+		});
+		send("late", "", "acme");
+		runDue();
+		assertThat(this.pauses.list()).extracting(PartPause::source, PartPause::until)
+			.containsExactly(tuple("operator", null));
+	}
+
+	@Test
+	void operatorsAreRefusedBeyondTheBoundButCanStillPauseATypeOrChangeAnEnd() {
+		this.pauses.pause(ACME, ADA);
+		addPausedKeys("operator", 999);
+		database.transaction().executeWithoutResult((status) -> {
+			assertThatIllegalStateException()
+				.isThrownBy(() -> this.pauses.pause(QueuePart.ofKey("default", "bob"), ADA))
+				.withMessageContaining("1,000 keys; resume one")
+				.withMessageNotContaining("bob");
+			this.pauses.pause(WORK, ADA);
+		});
+		assertThat(this.pauses.pause(ACME, database.clock().now().plus(HOUR), ADA).isChanged()).isTrue();
+		this.pauses.resume(ACME, ADA);
+		assertThat(this.pauses.pause(QueuePart.ofKey("default", "bob"), ADA).isChanged()).isTrue();
+	}
+
+	@Test
+	void handlersHaveTheirOwnBoundAndThenOnlyPostpone() {
+		addPausedKeys("handler", 1_000);
+		UUID job = send("limited", "key", "acme");
+		runDue();
+		assertThat(state(job)).isEqualTo(JobState.SCHEDULED);
+		assertThat(database.count("part_pause")).isEqualTo(1_000);
+		assertThat(this.pauses.pause(ACME, ADA).isChanged()).isTrue();
+	}
+
+	private static void addPausedKeys(String source, int keys) {
+		database.jdbc().update("""
+				insert into workhorse.part_pause
+				  (id, queue, type, concurrency_key, rank, paused_at, until, source, paused_by, reason)
+				select gen_random_uuid(), 'other', '', 'key-' || i, 100 + i, now(), 'infinity', ?, 'ada', 'test'
+				from generate_series(1, ?) as i
+				""", source, keys);
+	}
+
+	@Test
+	void olderWorkerRefusesTheOperatorsPauseUntilItStopsAndOnlyPostponesTheHandlersJob() {
+		addNode("old", "work");
+		assertThatIllegalStateException().isThrownBy(() -> this.pauses.pause(WORK, ADA))
+			.withMessageContaining("old has an older release");
+		this.pauses.pause(QueuePart.ofType("other", "work"), ADA);
+		UUID job = send("limited", "key", "acme");
+		runDue();
+		assertThat(state(job)).isEqualTo(JobState.SCHEDULED);
+		assertThat(this.pauses.list()).hasSize(1);
+		database.clock().advance(Duration.ofMinutes(1));
+		assertThat(this.pauses.pause(WORK, ADA).isChanged()).isTrue();
+	}
+
+	@Test
+	void misspeltPartIsPausedWithAWarning() {
+		addNode("new", "work", "parks_jobs = true");
+		send("work", "", "acme");
+		try (Logs logs = new Logs()) {
+			assertThat(this.pauses.pause(WORK, ADA).warnings()).isEmpty();
+			assertThat(this.pauses.pause(ACME, ADA).warnings()).isEmpty();
+			assertThat(this.pauses.pause(QueuePart.ofKey("default", "amce"), ADA).warnings()).singleElement()
+				.asString()
+				.contains("No unfinished job");
+			assertThat(logs.containing("WARN")).isEmpty();
+			assertThat(this.pauses.pause(QueuePart.ofType("default", "wrok"), ADA).warnings()).singleElement()
+				.asString()
+				.contains("type 'wrok'");
+			assertThat(logs.containing("WARN")).hasSize(1);
+			assertThat(logs.containing("acme")).isEmpty();
+		}
+		assertThat(this.pauses.list()).hasSize(4);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "100%", "a/b?c#d", " acme ", "Özil 🐴", "'\"\\{,}", "line\nbreak", "null" })
+	void anyKeyIsPausedExactly(String key) {
+		this.pauses.pause(QueuePart.ofKey("default", key), ADA);
+		send("work", "paused", key);
+		send("work", "other", "acme");
+		runDue();
+		assertThat(this.effects).containsExactly("other");
+		assertThat(this.pauses.list().get(0).part().concurrencyKey()).isEqualTo(key);
+	}
+
+	@Test
+	void badInputChangesNothing() {
+		assertThatExceptionOfType(InvalidRequestException.class)
+			.isThrownBy(() -> this.pauses.pause(WORK, database.clock().now(), ADA))
+			.withMessageContaining("until");
+		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> QueuePart.ofKey("default", ""))
+			.withMessageContaining("concurrencyKey");
+		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> QueuePart.ofType("default", null))
+			.withMessageContaining("type");
+		assertThat(database.count("part_pause")).isZero();
+	}
+
+	private UUID send(String type, String payload, String key) {
+		return this.node.queue().enqueue(type, payload, (key != null) ? NOW.concurrencyKey(key) : NOW);
+	}
+
+}
