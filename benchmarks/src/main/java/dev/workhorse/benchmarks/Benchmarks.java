@@ -16,9 +16,9 @@ public final class Benchmarks {
 			DrainWorkload.noOp(), DrainWorkload.payloads(), new BurstWorkload(), new WorkflowsWorkload(),
 			new GroupWorkload(), new BulkWorkload(), new LatencyWorkload(), new RecurringWorkload(),
 			new BacklogWorkload(), new OldTransactionWorkload(), new OldSnapshotWorkload(),
-			new OldSnapshotLimitsWorkload(), new LimitsWorkload(), new ViewsWorkload(), new IdleWorkload(),
-			new StoresWorkload(), new StoreListWorkload(), new MemoryWorkload(), new NodesWorkload(),
-			new SignalsWorkload(), new FlowWorkload());
+			new OldSnapshotLimitsWorkload(), new LimitsWorkload(), new PausedWorkload(), new ViewsWorkload(),
+			new IdleWorkload(), new StoresWorkload(), new StoreListWorkload(), new MemoryWorkload(),
+			new NodesWorkload(), new SignalsWorkload(), new FlowWorkload());
 
 	private Benchmarks() {
 	}

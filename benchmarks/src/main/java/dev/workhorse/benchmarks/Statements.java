@@ -40,6 +40,14 @@ record Statements(List<Kind> kinds) {
 		return this.kinds.stream().mapToLong(Kind::blocks).sum();
 	}
 
+	long blocksOfClaims() {
+		StatementNames names = new StatementNames();
+		return this.kinds.stream()
+			.filter((kind) -> names.of(kind.text()).matches("claim-.*|find-ready-job.sql"))
+			.mapToLong(Kind::blocks)
+			.sum();
+	}
+
 	/**
 	 * Print the most frequent statements.
 	 * @param title the case and the unit

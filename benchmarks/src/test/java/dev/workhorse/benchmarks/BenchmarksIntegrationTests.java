@@ -51,13 +51,15 @@ class BenchmarksIntegrationTests {
 	@Test
 	void printsSingleCasesAndKeepsThemOutOfTheReport(@TempDir Path directory, CapturedOutput output) throws Exception {
 		Path report = directory.resolve("performance.md");
-		for (String[] run : new String[][] { { "fleet", "2,none,ordered" }, { "old-snapshot-limits", "rate-limit" } }) {
+		for (String[] run : new String[][] { { "fleet", "2,none,ordered" }, { "old-snapshot-limits", "rate-limit" },
+				{ "paused", "ordered" } }) {
 			Benchmarks.run(Arguments.parse("--only", run[0], "--case", run[1], "--statements", "20", "--warm-up", "1",
 					"--rounds", "1", "--millis", "30", "--scale", "0.01", "--report", report.toString()));
 		}
 		assertThat(output)
 			.contains("| 2 | db-scheduler |", "| 2 + 2 web | Workhorse |", "| 2 | Workhorse, `ordered` |",
-					"of no limit", "of db-scheduler", "Not steady after the warm-up", "| `rate-limit` |", ".sql")
+					"of no limit", "of db-scheduler", "Not steady after the warm-up", "| `rate-limit` |",
+					"Parked 1,000 jobs", ".sql")
 			.doesNotContain("| 1 | Workhorse", "Workhorse, `concurrency-per-key`", "| none |");
 		assertThat(report).doesNotExist();
 	}
