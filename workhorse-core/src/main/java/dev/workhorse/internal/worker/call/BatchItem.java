@@ -187,6 +187,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 	 */
 	synchronized void overrideWithFailure(Throwable error) {
 		this.error = error;
+		RetryDecision.noteQueuePauseRequest(error, this.attempt);
 	}
 
 	synchronized AttemptResult result(Duration duration) {

@@ -11,6 +11,7 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.operations.Audit;
@@ -111,6 +112,19 @@ class TimedPauseIntegrationTests {
 		database.clock().advance(MINUTE);
 		assertThat(Nodes.runDue(node)).isEqualTo(2);
 		assertThat(this.nodes.job(first).state()).isEqualTo(JobState.SUCCEEDED);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false", "true" })
+	void batchHandlerPausesItsQueueByThrowing(boolean transactional) {
+		HandlerDefinition batch = HandlerDefinition.ofBatch(this.queue, Integer.class, 10, (items) -> {
+			throw RetryLaterException.pausingQueue("503", MINUTE);
+		});
+		enqueue(1);
+		enqueue(2);
+		Nodes.runDue(
+				this.nodes.start((node) -> node.manual().handler((transactional) ? batch.inTransaction() : batch)));
+		assertThat(pause()).map(QueuePause::until).contains(in(MINUTE));
 	}
 
 	@ParameterizedTest
