@@ -228,7 +228,8 @@ public final class Invariants {
 				join workhorse.job_run on job_run.job_id = job.id
 				where job_run.queue <> job.queue
 				   or job_run.type <> job.type
-				   or (job_run.priority <> job.priority and -job_run.priority <= workhorse.last_claimed_rank())
+				   or job_run.priority <> job.priority
+				     and (job_run.state <> 'ready' or -job_run.priority <= workhorse.last_claimed_rank())
 				""");
 		VIOLATIONS.put("the fence counts at least the attempts, and a running job has one", """
 				select job_id

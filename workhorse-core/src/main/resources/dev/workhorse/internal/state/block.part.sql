@@ -4,4 +4,6 @@
 -- The including statement adds any further assignments, and the clauses "where" and "returning".
 update workhorse.job_run
 set state = 'waiting',
+    priority =
+      \ir real-priority.part.sql,
     after_id = job_run.job_id

@@ -3,6 +3,7 @@ package dev.workhorse.internal.worker.pause;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -72,7 +73,7 @@ class ParkingIntegrationTests {
 			this.nodes.start((builder) -> limit(handlers(builder), limit));
 		}
 		others.forEach((job) -> this.nodes.await(job, JobState.SUCCEEDED));
-		awaitParked(1);
+		awaitParked(60);
 		this.nodes.pollAndClaim();
 		assertThat(this.started).containsExactlyInAnyOrder("keyed", "keyless");
 
@@ -106,6 +107,18 @@ class ParkingIntegrationTests {
 		this.pauses.resume(this.harmful, AUDIT);
 		awaitAllEnded();
 		assertThat(this.started).containsExactly("other", "first", "second");
+	}
+
+	@Test
+	void jobsThatArriveBehindAParkedOneInAnOrderedKeyAreParkedToo() {
+		this.pauses.pause(QueuePart.ofKey(this.queue, "acme"), AUDIT);
+		enqueue("good", "first", "acme");
+		this.nodes.start((builder) -> handlers(builder).ordered(this.queue));
+		awaitParked(1);
+		// Jobs that no node handles fill the first slice.
+		database.queue().enqueueAll(Collections.nCopies(1_000, new EnqueueRequest("unhandled", "", options("globex"))));
+		enqueue("good", "second", "acme");
+		awaitParked(2);
 	}
 
 	@Test
@@ -207,7 +220,7 @@ class ParkingIntegrationTests {
 			report.createStatement().execute("select 1");
 			this.nodes.start(counter.dataSource(), this::handlers);
 			awaitParked(3_000);
-			assertThat(counter.sql()).filteredOn((sql) -> sql.contains("parking as")).hasSizeLessThan(6);
+			assertThat(counter.sql()).filteredOn((sql) -> sql.contains("with met as")).hasSizeLessThan(6);
 			Polling.await("a claim that skips the dead entries").until(() -> {
 				counter.reset();
 				this.nodes.pollAndClaim();

@@ -11,6 +11,7 @@ import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.internal.worker.Logs;
+import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.PartPause;
 import dev.workhorse.operations.PartPauses;
@@ -177,6 +178,23 @@ class PartPausesIntegrationTests extends AbstractStoreTests {
 		runDue();
 		assertThat(this.effects).containsExactly("work");
 		assertThat(state(cancelled)).isEqualTo(JobState.CANCELLED);
+	}
+
+	@Test
+	void parkedJobThatIsBlockedOrRescheduledRunsAfterThePauseHasGone() {
+		this.pauses.pause(WORK, ADA);
+		UUID prerequisite = run("call", NOW);
+		UUID dependent = run("work", NOW.afterEnd(prerequisite));
+		UUID moved = run("work", NOW);
+		Recovery.RETRY.one(this.jobs, prerequisite);
+		apply(BulkAction.rescheduleTo(database.clock().now().plus(HOUR)), moved);
+		assertThat(state(dependent)).isEqualTo(JobState.WAITING);
+		assertThat(database.jdbc().queryForList("select priority from workhorse.job_run", Integer.class))
+			.containsOnly(0);
+		this.pauses.resume(WORK, ADA);
+		this.down = false;
+		advanceAndRun(HOUR);
+		assertThat(this.effects).containsExactlyInAnyOrder("call", "work", "work");
 	}
 
 	@Test
