@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.EnqueueKeyBusyException;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.Queue;
 import dev.workhorse.StoredState;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.HandlerDefinition;
@@ -29,9 +32,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.jdbc.PgConnection;
 
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Runs each statement of several steps with the driver's settings.
@@ -85,6 +92,24 @@ class SeveralStepsIntegrationTests {
 						(statement) -> counter.sql().stream().noneMatch((sent) -> sent.startsWith(statement.text())))
 				.extracting(SqlStatement::path)
 				.isEmpty();
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "prepareThreshold=-1", "prepareThreshold=0", "preferQueryMode=simple" })
+	void busyKeyLeavesTheTransactionUsableWith(String settings) {
+		EnqueueOptions key = EnqueueOptions.idempotencyKey(database.unique("busy"));
+		try (HikariDataSource pool = pool(settings)) {
+			Queue queue = Workhorse.builder(pool).keyWait(Duration.ofMillis(50)).build().queue();
+			TransactionTemplate transaction = new TransactionTemplate(new DataSourceTransactionManager(pool));
+			database.transaction().executeWithoutResult((holder) -> {
+				database.queue().enqueue("busy", "", key);
+				CompletableFuture.runAsync(() -> transaction.executeWithoutResult((status) -> {
+					assertThatExceptionOfType(EnqueueKeyBusyException.class)
+						.isThrownBy(() -> queue.enqueue("busy", "", key));
+					assertThat(new JdbcTemplate(pool).queryForObject("select 1", Integer.class)).isOne();
+				})).join();
+			});
 		}
 	}
 
