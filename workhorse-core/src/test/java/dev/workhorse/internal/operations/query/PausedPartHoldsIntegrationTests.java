@@ -1,0 +1,65 @@
+package dev.workhorse.internal.operations.query;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.internal.operations.AbstractStoreTests;
+import dev.workhorse.operations.JobHold;
+import dev.workhorse.operations.QueuePart;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+/**
+ * A job says which pauses of its type and concurrency key hold it.
+ */
+class PausedPartHoldsIntegrationTests extends AbstractStoreTests {
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.frozenAt(START);
+
+	PausedPartHoldsIntegrationTests() {
+		super(database);
+		addNode("new", "work", "parks_jobs = true", "alive_until = 'infinity'");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void jobNamesEachPauseThatCoversIt(boolean parked) {
+		Instant end = database.clock().now().plus(HOUR);
+		this.jobs.partPauses().pause(QueuePart.ofType("default", "work"), ADA);
+		this.jobs.partPauses().pause(QueuePart.ofKey("default", "acme"), end, ADA);
+		this.jobs.partPauses().pause(QueuePart.ofTypeAndKey("default", "work", "acme"), ADA);
+		this.jobs.partPauses().pause(QueuePart.ofKey("other", "bob"), ADA);
+		UUID ofAcme = enqueue("work", NOW.concurrencyKey("acme"));
+		UUID ofBob = enqueue("work", NOW.concurrencyKey("bob"));
+		UUID keyless = enqueue("work", NOW);
+		if (parked) {
+			runDue();
+		}
+		assertThat(holds(ofAcme)).extracting(JobHold::kind, JobHold::name, JobHold::concurrencyKey, JobHold::until)
+			.containsExactlyInAnyOrder(tuple("paused-part", "work", null, null),
+					tuple("paused-part", null, "acme", end), tuple("paused-part", "work", "acme", null));
+		assertThat(holds(ofBob)).extracting(JobHold::name).containsExactly("work");
+		assertThat(holds(keyless)).extracting(JobHold::name).containsExactly("work");
+	}
+
+	@Test
+	void endedPauseHoldsNoJob() {
+		this.jobs.partPauses().pause(QueuePart.ofType("default", "work"), database.clock().now().plus(HOUR), ADA);
+		UUID job = run("work", NOW);
+		database.clock().advance(HOUR);
+		assertThat(holds(job)).isEmpty();
+	}
+
+	private List<JobHold> holds(UUID job) {
+		return this.jobs.holds(List.of(job)).get(job);
+	}
+
+}
