@@ -6,7 +6,11 @@ import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.internal.operations.AbstractStoreTests;
+import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.BulkProgress;
+import dev.workhorse.operations.Consequence;
 import dev.workhorse.operations.JobHold;
+import dev.workhorse.operations.PartPause;
 import dev.workhorse.operations.QueuePart;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -17,7 +21,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 /**
- * A job says which pauses of its type and concurrency key hold it.
+ * A job says which pauses of its type and concurrency key hold it, and an erasure which
+ * of them it leaves.
  */
 class PausedPartHoldsIntegrationTests extends AbstractStoreTests {
 
@@ -56,6 +61,26 @@ class PausedPartHoldsIntegrationTests extends AbstractStoreTests {
 		UUID job = run("work", NOW);
 		database.clock().advance(HOUR);
 		assertThat(holds(job)).isEmpty();
+	}
+
+	@Test
+	void erasureLeavesTheKeysPauseAndReportsIt() {
+		QueuePart acme = QueuePart.ofKey("default", "acme");
+		this.jobs.partPauses().pause(acme, ADA);
+		this.jobs.partPauses().pause(QueuePart.ofType("default", "work"), ADA);
+		UUID[] erased = { run("work", NOW.concurrencyKey("acme")), run("work", NOW.concurrencyKey("bob")),
+				run("work", NOW) };
+		BulkProgress count = prepare(BulkAction.erase(), erased);
+		assertThat(count.consequences()).extracting(Consequence::kind, Consequence::jobs, Consequence::jobId)
+			.contains(tuple("key-paused", 1L, erased[0]));
+		assertThat(this.jobs.completeBulk(count.id(), ADA).applied()).isEqualTo(3);
+		assertThat(this.jobs.partPauses().list()).extracting(PartPause::part).contains(acme);
+	}
+
+	@Test
+	void parkedJobShowsItsOwnPriority() {
+		this.jobs.partPauses().pause(QueuePart.ofType("default", "work"), ADA);
+		assertThat(job(run("work", NOW.priority(5))).priority()).isEqualTo(5);
 	}
 
 	private List<JobHold> holds(UUID job) {
