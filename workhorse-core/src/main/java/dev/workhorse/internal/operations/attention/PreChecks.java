@@ -24,6 +24,7 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * @param irregularSchedules whether a recurring job may be unsuccessful, paused or no
  * longer declared
  * @param pauses whether a queue may be paused
+ * @param partPauses whether a type or a concurrency key is paused
  * @param lingering whether there may be a handler that still runs after its attempt has
  * ended
  * @param recurring whether there is a recurring job
@@ -32,7 +33,7 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  */
 record PreChecks(Instant now, boolean failed, boolean retrying, boolean ready, boolean overdue,
 		@Nullable Instant runningSince, boolean chains, boolean crashed, boolean irregularSchedules, boolean pauses,
-		boolean lingering, boolean recurring, boolean oldSnapshot, boolean workflows) {
+		boolean partPauses, boolean lingering, boolean recurring, boolean oldSnapshot, boolean workflows) {
 
 	/**
 	 * Checks cheaply which kinds of problem are possible at all.
@@ -54,8 +55,8 @@ record PreChecks(Instant now, boolean failed, boolean retrying, boolean ready, b
 						row.getBoolean("retrying"), row.getBoolean("ready"), row.getBoolean("overdue"),
 						SqlValues.instantOrNull(row, "running_since"), row.getBoolean("chains"),
 						row.getBoolean("crashed"), row.getBoolean("irregular_schedules"), row.getBoolean("pauses"),
-						row.getBoolean("lingering"), row.getBoolean("recurring"), row.getBoolean("old_snapshot"),
-						row.getBoolean("workflows")))
+						row.getBoolean("part_pauses"), row.getBoolean("lingering"), row.getBoolean("recurring"),
+						row.getBoolean("old_snapshot"), row.getBoolean("workflows")))
 			.get(0);
 	}
 

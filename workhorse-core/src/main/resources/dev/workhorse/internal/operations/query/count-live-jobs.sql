@@ -1,8 +1,10 @@
 -- Counts unfinished jobs by queue and state, with limits that bound the cost. Ready jobs are counted up to :max_rows
 -- per queue, for up to 1,000 queues. Running jobs, jobs that are due later, and jobs that wait for other jobs are each
 -- counted up to :max_rows for all queues together, so a queue can be missing once that limit is reached.
+-- Jobs of a paused type or key do not count as ready. If :max_rows jobs are not parked, all of these count, because a
+-- worker must park the paused ones before anybody can see what is behind them.
 -- Locks: none.
--- Indexes: job_run_ready_idx, job_run_running_idx, job_run_scheduled_idx, job_run_after_uq.
+-- Indexes: job_run_ready_idx, job_run_running_idx, job_run_scheduled_idx, job_run_after_uq, part_pause_end_idx.
 with recursive head as (
   (
     select job_run.queue, 1 as row_no
@@ -47,7 +49,12 @@ later as (
     limit :max_rows
   )
 )
-select head.queue, 'ready' as state, (
+select head.queue, 'ready' as state, case when head.queue in (
+  \ir partly-paused-queues.part.sql
+) then (
+  select count(*) - case when count(*) < :max_rows then count(*) filter (where paused) else 0 end
+  from workhorse.jobs_to_claim(head.queue, :max_rows)
+) else (
   select count(*)
   from (
     select
@@ -56,7 +63,7 @@ select head.queue, 'ready' as state, (
       and job_run.queue = head.queue
     limit :max_rows
   ) as ready
-) as jobs
+) end as jobs
 from head
 union all
 select running.queue, 'running', count(*)

@@ -2,13 +2,20 @@
 -- jobs, jobs with an expired lease, undispatched events, and waiting jobs that should have been woken. Reads up to
 -- :max_scanned rows of each kind.
 -- Expects overdue (at), with one row.
-(
-  select queue, type, run_at as due_at
-  from workhorse.job_run
-  where state in ('scheduled', 'waiting') and after_id is null and run_at < (select overdue.at from overdue)
-  order by run_at
-  limit :max_scanned
-)
+-- Jobs of a paused type or key are left out, unless the scan is full. Then other jobs may be due behind them.
+select queue, type, run_at as due_at
+from (
+  select *, count(*) over () as scanned
+  from (
+    select queue, type, concurrency_key, run_at
+    from workhorse.job_run
+    where state in ('scheduled', 'waiting') and after_id is null and run_at < (select overdue.at from overdue)
+    order by run_at
+    limit :max_scanned
+  ) as first_due
+) as run
+where run.scanned = :max_scanned or not
+  \ir ../../worker/pause/job-is-paused.part.sql
 union all
 -- Expired leases count only if the node is dead. A live node may be unable to renew a lease while its own handler has
 -- locked the row.

@@ -29,11 +29,13 @@ class NextStepTests {
 
 	private static final Path WITH_EVENTS = WITH_RESTARTS.resolveSibling("WaitingSchedulesIntegrationTests.java");
 
+	private static final Path WITH_PAUSED_PARTS = WITH_RESTARTS.resolveSibling("PausedPartsIntegrationTests.java");
+
 	@Test
 	void eachStepIsFollowedByATest() throws IOException {
 		String tests = Files.readString(IN_A_BROWSER) + Files.readString(ON_OWN_SERVERS)
 				+ Files.readString(HANGING_IN_A_BROWSER) + Files.readString(WITH_RESTARTS)
-				+ Files.readString(WITH_CRASHES) + Files.readString(WITH_EVENTS);
+				+ Files.readString(WITH_CRASHES) + Files.readString(WITH_EVENTS) + Files.readString(WITH_PAUSED_PARTS);
 		assertThat(NextStep.values()).as("steps that no test follows")
 			.filteredOn((step) -> !Pattern.compile("(NextStep\\.|, )" + step.name() + "\\b").matcher(tests).find())
 			.isEmpty();

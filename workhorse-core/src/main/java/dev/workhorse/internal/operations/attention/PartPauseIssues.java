@@ -1,0 +1,139 @@
+package dev.workhorse.internal.operations.attention;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.Excerpt;
+import dev.workhorse.operations.Issue;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.QueuePause;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Reports the pauses of job types and concurrency keys, and the workers that ignore them.
+ * No issue names a key, because a key may be personal data.
+ */
+final class PartPauseIssues {
+
+	/**
+	 * How many types get a warning of their own, namely those with the most jobs. The
+	 * others share that of their queue, as do the keys that are paused for all types.
+	 */
+	static final int MAX_NAMED_TYPES = 10;
+
+	/** Leaves room for paused queues, whose issues have the same kind. */
+	static final int MAX_WARNINGS = 100;
+
+	private static final SqlStatement FIND_PART_PAUSES = SqlStatement.load(PartPauseIssues.class,
+			"find-part-pauses.sql");
+
+	private PartPauseIssues() {
+	}
+
+	static Excerpt<Issue> find(CallerTransaction transaction, List<Issue> queueIssues) {
+		List<PauseGroup> groups = transaction.queryMany(FIND_PART_PAUSES,
+				new MapSqlParameterSource("max_rows", Jobs.COUNT_LIMIT), PauseGroup::read);
+		List<Issue> warnings = warnings(groups);
+		List<Issue> issues = new ArrayList<>(warnings.subList(0, Math.min(MAX_WARNINGS, warnings.size())));
+		issues.addAll(issuesForOlderWorkers(groups, queueIssues));
+		return new Excerpt<>(issues, warnings.size() > MAX_WARNINGS);
+	}
+
+	private static List<Issue> warnings(List<PauseGroup> groups) {
+		List<PauseGroup> shown = new ArrayList<>();
+		List<PauseGroup> others = new ArrayList<>();
+		for (PauseGroup group : groups) {
+			((group.type() != null && shown.size() < MAX_NAMED_TYPES) ? shown : others).add(group);
+		}
+		shown.addAll(mergeByQueue(others));
+		return shown.stream()
+			.map((group) -> group.describe(FoundIssue.warning("paused", group.summary(), NextStep.PART_PAUSED.text())))
+			.sorted(Issue.WORST_FIRST)
+			.toList();
+	}
+
+	// Older workers obey an operator's pause of the whole queue. Any other pause of the
+	// queue soon ends, or lets probes run.
+	private static List<Issue> issuesForOlderWorkers(List<PauseGroup> groups, List<Issue> queueIssues) {
+		Set<String> stopped = queueIssues.stream()
+			.flatMap((issue) -> issue.details(QueuePause.class).stream())
+			.filter((pause) -> pause.source().equals("operator"))
+			.map(QueuePause::queue)
+			.collect(Collectors.toSet());
+		return mergeByQueue(groups).stream()
+			.filter((group) -> group.olderNode() != null && !stopped.contains(group.queue()))
+			.map((group) -> group.describe(FoundIssue.error("pause-ignored",
+					"A node ignores the pauses in " + group.queue(), NextStep.PAUSE_IGNORED.text(group.olderNode()))))
+			.toList();
+	}
+
+	private static Collection<PauseGroup> mergeByQueue(List<PauseGroup> groups) {
+		Map<String, PauseGroup> byQueue = new LinkedHashMap<>();
+		groups.forEach((group) -> byQueue.merge(group.queue(), group.withoutType(), PauseGroup::plus));
+		return byQueue.values();
+	}
+
+	/**
+	 * Some pauses of one queue: {@code types} that cover a whole type, and {@code keys}
+	 * that name a key.
+	 */
+	private record PauseGroup(String queue, @Nullable String type, int types, int keys, Instant since, long jobs,
+			boolean capped, @Nullable String olderNode) {
+
+		static PauseGroup read(ResultSet row, int index) throws SQLException {
+			return new PauseGroup(row.getString("queue"), row.getString("type"), row.getInt("types"),
+					row.getInt("keys"), SqlValues.instant(row, "since"), row.getLong("jobs"), row.getBoolean("capped"),
+					row.getString("older_node"));
+		}
+
+		PauseGroup withoutType() {
+			return new PauseGroup(this.queue, null, this.types, this.keys, this.since, this.jobs, this.capped,
+					this.olderNode);
+		}
+
+		PauseGroup plus(PauseGroup other) {
+			return new PauseGroup(this.queue, null, this.types + other.types, this.keys + other.keys,
+					(other.since.isBefore(this.since)) ? other.since : this.since, this.jobs + other.jobs, this.capped,
+					this.olderNode);
+		}
+
+		String summary() {
+			if (this.type != null) {
+				return this.type + " is paused in " + this.queue
+						+ ((this.types == 0) ? " for " + count(this.keys, "key") : "");
+			}
+			List<String> parts = new ArrayList<>();
+			if (this.types > 0) {
+				parts.add(count(this.types, "more type"));
+			}
+			if (this.keys > 0) {
+				parts.add(count(this.keys, "key"));
+			}
+			return String.join(" and ", parts) + ((this.types + this.keys == 1) ? " is" : " are") + " paused in "
+					+ this.queue;
+		}
+
+		Issue describe(FoundIssue issue) {
+			return issue.affecting(this.jobs, this.capped).withQueueTypeAndStart(this.queue, this.type, this.since);
+		}
+
+		private static String count(int count, String noun) {
+			return FoundIssue.formatCount(count, false) + " " + noun + ((count == 1) ? "" : "s");
+		}
+
+	}
+
+}
