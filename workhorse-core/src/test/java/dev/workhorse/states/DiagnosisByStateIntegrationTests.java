@@ -37,6 +37,7 @@ class DiagnosisByStateIntegrationTests {
 			case POSTPONED -> List.of("postponed");
 			case POSTPONED_AFTER_A_FAILURE -> List.of("retry", "postponed");
 			case FAILED_PROBE -> List.of("paused");
+			case PARKED -> List.of("paused-part");
 			case HELD_OCCURRENCE -> List.of("schedule");
 			case READY, SCHEDULED, RUNNING, PROBING, LEASE_LOST, SUCCEEDED, CANCELLED, CANCELLED_WITH_LOST_LEASE,
 					DEAD_LETTER, DISMISSED, ERASED_WHILE_POSTPONED, ERASED_SUCCESS, ERASED_LETTER, RETRIED, REDRIVE,

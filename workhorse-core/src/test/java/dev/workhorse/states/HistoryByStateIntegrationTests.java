@@ -30,7 +30,7 @@ class HistoryByStateIntegrationTests {
 	@EnumSource
 	void timeline(Situation situation) {
 		List<String> expected = switch (situation) {
-			case READY, SCHEDULED, DEPENDENT, REDRIVE, FAILURE_JOB, OCCURRENCE -> List.of();
+			case READY, PARKED, SCHEDULED, DEPENDENT, REDRIVE, FAILURE_JOB, OCCURRENCE -> List.of();
 			case RUNNING, PROBING -> List.of("running");
 			case SLEEPING -> List.of("sleeping");
 			case AWAITING_RETRY -> List.of("attempt-failed", "attempt-failed", "attempt-failed");

@@ -36,7 +36,7 @@ class IssuesByStateIntegrationTests {
 					SUPERSEDED_WITH_LOST_LEASE, OCCURRENCE, SUPERSEDED_OCCURRENCE ->
 				List.of("late");
 			case AWAITING_RETRY, POSTPONED, POSTPONED_AFTER_A_FAILURE -> List.of("retrying");
-			case PROBING, FAILED_PROBE -> List.of("paused");
+			case PARKED, PROBING, FAILED_PROBE -> List.of("paused");
 			case DEAD_LETTER, FAILED_OCCURRENCE -> List.of("failed");
 			case LETTER_WITH_FAILURE_JOB, FAILURE_JOB -> List.of("failed", "late");
 			case FAILED_FAILURE_JOB -> List.of("failed", "failed");

@@ -24,6 +24,7 @@ import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.QueuePart;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
@@ -112,11 +113,11 @@ final class Scene implements AutoCloseable {
 		database.jdbc().update("""
 				insert into workhorse.worker (
 				  id, name, queues, types, max_attempts, cancelled_retention_ms, failed_retention_ms, slots, version,
-				  reports_returns, started_at, alive_until
+				  reports_returns, parks_jobs, started_at, alive_until
 				)
 				values (
 				  gen_random_uuid(), 'other', '{default}', string_to_array(?, ','), '{}', '{}', '{}', 9, 'test',
-				  true, workhorse.clock(), 'infinity'
+				  true, true, workhorse.clock(), 'infinity'
 				)""", String.join(",", handlers.stream().map(HandlerDefinition::type).toList()));
 	}
 
@@ -126,6 +127,14 @@ final class Scene implements AutoCloseable {
 
 	UUID due(String type) {
 		return awaitDue(this.node.queue().enqueue(type, "job", this.options.concurrencyKey(KEY)));
+	}
+
+	UUID parked() {
+		UUID job = due();
+		this.jobs.partPauses().pause(QueuePart.ofKey("default", KEY), this.database.clock().now().plus(HOUR), ADA);
+		assertThat(this.node.runNext()).isEmpty();
+		assertThat(this.database.count("job_run where -priority > workhorse.last_claimed_rank()")).isOne();
+		return job;
 	}
 
 	UUID delayed() {
@@ -279,7 +288,8 @@ final class Scene implements AutoCloseable {
 								delete from workhorse.follow_up; delete from workhorse.event; delete from workhorse.recurring_job;
 								delete from workhorse.job_waiter; delete from workhorse.job_link; delete from workhorse.link_notice;
 								delete from workhorse.job_failure; delete from workhorse.worker; delete from workhorse.queue_control;
-								delete from workhorse.lingering_handler; delete from workhorse.job_statistics""");
+								delete from workhorse.lingering_handler; delete from workhorse.part_pause;
+								delete from workhorse.job_statistics""");
 		}
 	}
 

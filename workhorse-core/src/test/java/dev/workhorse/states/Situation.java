@@ -14,6 +14,9 @@ enum Situation {
 
 	READY(Scene::due),
 
+	/** Its key is paused for an hour, and a claim has parked it. */
+	PARKED(Scene::parked),
+
 	SCHEDULED(Scene::delayed),
 
 	RUNNING((scene) -> scene.claim(scene.due())),

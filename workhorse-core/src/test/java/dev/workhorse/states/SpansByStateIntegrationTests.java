@@ -31,7 +31,7 @@ class SpansByStateIntegrationTests {
 	@EnumSource
 	void spans(Situation situation) {
 		String expected = switch (situation) {
-			case READY, REDRIVE, FAILURE_JOB, OCCURRENCE -> "queued 1m…";
+			case READY, PARKED, REDRIVE, FAILURE_JOB, OCCURRENCE -> "queued 1m…";
 			case SCHEDULED -> "scheduled 1m…";
 			case DEPENDENT -> "prerequisites 1m…";
 			case RUNNING -> "running 1 1m…";
