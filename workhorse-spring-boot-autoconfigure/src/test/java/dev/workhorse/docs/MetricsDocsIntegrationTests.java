@@ -29,6 +29,7 @@ import dev.workhorse.observation.AttemptOutcome;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.QueuePart;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.Recurring;
 import dev.workhorse.recurring.RecurringJobs;
@@ -103,9 +104,19 @@ class MetricsDocsIntegrationTests {
 				.value()).isBetween(7_100.0, 7_800.0);
 			assertThat(registry.scrape()).contains("workhorse_handler_seconds_bucket")
 				.contains("workhorse_jobs{application=\"shop\",queue=\"elsewhere\",state=\"ready\"}");
+			pausedKeyIsCountedApartAndNeverNamed(registry);
 			assertAllSamplesNameTheShop(registry.scrape());
 			webNodeSharesTheLabelAndServesTheAutoscaler(database);
 		}
+	}
+
+	private static void pausedKeyIsCountedApartAndNeverNamed(PrometheusMeterRegistry registry) {
+		Polling.await("the paused job")
+			.until(() -> registry.scrape()
+				.contains("workhorse_paused_jobs{application=\"shop\",queue=\"default\"} 1.0"));
+		assertThat(registry.find("workhorse.paused.jobs").tag("queue", "elsewhere").gauges()).isEmpty();
+		assertThat(registry.find("workhorse.paused").tag("queue", "default").gauges()).isEmpty();
+		assertThat(registry.scrape()).doesNotContain("acme");
 	}
 
 	private static void webNodeSharesTheLabelAndServesTheAutoscaler(TestDatabase database) {
@@ -144,6 +155,8 @@ class MetricsDocsIntegrationTests {
 		workflows.enqueueGroup(new EnqueueRequest("good", 1), List.of());
 		queue.enqueue("flaky", 1);
 		context.getBean(Jobs.class).pause("elsewhere", new Audit("ada", "test"));
+		context.getBean(Jobs.class).partPauses().pause(QueuePart.ofKey("default", "acme"), new Audit("ada", "test"));
+		queue.enqueue("good", 1, EnqueueOptions.defaults().concurrencyKey("acme"));
 		context.getBean(RecurringJobs.class).put("failing", "bad", 1, Recurrence.cron("@yearly"));
 		context.getBean(JdbcTemplate.class)
 			.update("update workhorse.recurring_job set unsuccessful_since = now() - interval '2 hours' where name = 'failing'");

@@ -61,6 +61,8 @@ final class JobGauges {
 
 	private final Gauge queuePauseEndTimes;
 
+	private final Gauge pausedJobs;
+
 	private final Gauge liveNodes;
 
 	private final Gauge vacuumBlockedFor;
@@ -109,6 +111,9 @@ final class JobGauges {
 		this.queuePauseEndTimes = new Gauge(MultiGauge.builder("workhorse.paused.until")
 			.description("When a paused queue resumes or probes next, since the epoch; 0 if neither is planned")
 			.baseUnit("seconds"), registry);
+		this.pausedJobs = new Gauge(MultiGauge.builder("workhorse.paused.jobs")
+			.description("Due jobs whose type or concurrency key is paused")
+			.baseUnit("jobs"), registry);
 		this.countsCapped = new Gauge(MultiGauge.builder("workhorse.capped")
 			.description("1 if counting stopped early, so that the named gauge may be too low"), registry);
 		this.liveNodes = new Gauge(
@@ -193,6 +198,7 @@ final class JobGauges {
 		this.unhandledJobs.update(types);
 		this.vacuumBlockedFor.update(vacuumBlockedFor);
 		updatePauses(stores);
+		updatePausedJobs(stores);
 		updateRecurringJobs(stores);
 	}
 
@@ -226,6 +232,20 @@ final class JobGauges {
 		}
 		this.pausedQueues.update(paused);
 		this.queuePauseEndTimes.update(until);
+	}
+
+	// The other issues of this kind are about a whole queue, or about recurring jobs.
+	private void updatePausedJobs(List<StoreSnapshot> stores) {
+		Map<Tags, Double> jobs = new HashMap<>();
+		for (StoreSnapshot store : stores) {
+			for (Issue issue : store.issues()) {
+				String queue = issue.queue();
+				if (issue.kind().equals("paused") && queue != null && issue.details(QueuePause.class).isEmpty()) {
+					jobs.merge(queueTags(store, queue), (double) issue.jobs(), Double::sum);
+				}
+			}
+		}
+		this.pausedJobs.update(jobs);
 	}
 
 	/**
