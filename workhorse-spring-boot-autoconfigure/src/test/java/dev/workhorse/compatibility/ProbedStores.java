@@ -52,6 +52,8 @@ class ProbedStores implements JobStores {
 				responses.post("/actuator/workhorse/bulk-actions?store=*").body(Map.of("action", "erase", "q", job)));
 		responses.get("/actuator/workhorse/jobs?store=working");
 		responses.act("/actuator/workhorse/queues/idle?store=working", "pause");
+		responses.act("/actuator/workhorse/part-pauses/idle?store=working", "pause", Map.of("type", "unhandled"));
+		responses.get("/actuator/workhorse/part-pauses?store=working");
 		assertThat(responses.get("/actuator/health/workhorse").at("/details/failingStores")).isNotEmpty();
 		assertThat(responses.refused()).isEmpty();
 		return responses.lines();

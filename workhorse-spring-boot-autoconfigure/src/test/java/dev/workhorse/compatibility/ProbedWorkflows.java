@@ -63,6 +63,7 @@ class ProbedWorkflows {
 		createLinks();
 		createIncidents();
 		createFailures();
+		add("keyed", JobState.SCHEDULED, "good", EnqueueOptions.defaults().concurrencyKey("acme").delay(DAY));
 		return this.ids;
 	}
 

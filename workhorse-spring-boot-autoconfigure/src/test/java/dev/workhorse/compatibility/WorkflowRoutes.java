@@ -80,6 +80,20 @@ final class WorkflowRoutes {
 		assertThat(get("diagnoses/{dead}").has("erasure")).isTrue();
 		prepare(Map.of("action", "abort", "type", "logging", "startedBy", Instant.now().toString()));
 		startAndCopyJob();
+		pauseAndResumeParts();
+	}
+
+	private void pauseAndResumeParts() {
+		String path = ENDPOINT + "part-pauses/default";
+		Map<String, String> part = Map.of("type", "logging", "concurrencyKey", "acme", "until", "2130-01-01");
+		assertThat(this.responses.act(path, "pause", part).has("runningJobIds")).isTrue();
+		this.responses.act(path, "pause", Map.of("type", "logging"));
+		assertThat(get("part-pauses?size=1").has("next")).isTrue();
+		for (JsonNode pause : get("part-pauses").path("items")) {
+			this.responses.act(path, "resume", Map.of("pauseId", pause.path("id").asString()));
+		}
+		assertThat(get("type-queues/logging").path("items")).isNotEmpty();
+		assertThat(get("diagnoses/{keyed}").has("concurrencyKey")).isTrue();
 	}
 
 	private void startAndCopyJob() {

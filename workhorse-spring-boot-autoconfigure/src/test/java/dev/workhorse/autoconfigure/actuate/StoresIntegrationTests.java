@@ -140,6 +140,21 @@ class StoresIntegrationTests {
 	}
 
 	@Test
+	void typeIsPausedInTheNamedStoreOnly() throws Exception {
+		assertThat(actOnType("pause", "")).contains("must name one of the job stores");
+		assertThat(actOnType("pause", "?store=globex")).contains("\"paused\"");
+		assertThat(get("workhorse/part-pauses?store=globex")).contains("harmful");
+		assertThat(get("workhorse/part-pauses?store=acme")).contains("items").doesNotContain("harmful");
+		assertThat(actOnType("resume", "?store=acme")).contains("nothing-to-do");
+		assertThat(actOnType("resume", "?store=globex")).contains("resumed");
+	}
+
+	private static String actOnType(String action, String query) throws Exception {
+		return send(request("workhorse/part-pauses/default" + query).header("Content-Type", "application/json")
+			.POST(HttpRequest.BodyPublishers.ofString("{\"action\":\"%s\",\"type\":\"harmful\"}".formatted(action))));
+	}
+
+	@Test
 	void pageLooksUpAKeyInTheSelectedStore() throws Exception {
 		for (String store : List.of("acme", "globex")) {
 			String digest = workhorse.inStore(store, () -> workhorse.jobs().explain("orders", "4711")).digest();

@@ -1,0 +1,159 @@
+package dev.workhorse.autoconfigure.internal.endpoint.queue;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.autoconfigure.actuate.ActionDescriptor;
+import dev.workhorse.autoconfigure.internal.endpoint.response.ConcurrencyKeys;
+import dev.workhorse.autoconfigure.internal.endpoint.response.Outcomes;
+import dev.workhorse.autoconfigure.internal.endpoint.route.ExtendedDescriptor;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameter;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Refusal;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.JobSummary;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.Page;
+import dev.workhorse.operations.PartPause;
+import dev.workhorse.operations.PartPauses;
+import dev.workhorse.operations.QueuePart;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
+
+/**
+ * Lists, pauses and resumes job types and concurrency keys. The queue is in the path, so
+ * that security rules can tell queues apart. A caller for whom keys are masked names a
+ * key by one of its jobs, and a pause by its id.
+ */
+public final class PartPauseRoutes {
+
+	private static final Parameter<String> CONCURRENCY_KEY = Parameter.text("concurrencyKey").asFilter();
+
+	private static final Parameter<UUID> KEY_OF = Parameter.of("keyOf", UUID.class).asFilter();
+
+	private static final Parameter<UUID> PAUSE_ID = Parameter.of("pauseId", UUID.class).asFilter();
+
+	private final Jobs jobs;
+
+	private final ConcurrencyKeys keys;
+
+	private final QueueNameCheck queueNameCheck;
+
+	private final PartPauseView view;
+
+	public PartPauseRoutes(Jobs jobs, ConcurrencyKeys keys) {
+		this.jobs = jobs;
+		this.keys = keys;
+		this.queueNameCheck = new QueueNameCheck(jobs);
+		this.view = new PartPauseView(jobs, keys);
+	}
+
+	public List<Route> routes() {
+		return List.of(Route.get("part-pauses").reading(PartPauseView.PARAMETERS).httpOnly().to(this.view::list),
+				Route.get("type-queues/{name}").httpOnly().to((request) -> this.view.queuesOf(request.name())),
+				actionRoute("pause").reading(QueueRoutes.PAUSE_UNTIL).to(this::pause),
+				actionRoute("resume").reading(PAUSE_ID).to(this::resume));
+	}
+
+	private static Route.Builder actionRoute(String action) {
+		return Route.action("part-pauses/{name}", action)
+			.reading(Parameters.TYPE, CONCURRENCY_KEY, KEY_OF)
+			.ignoring(Parameters.REQUEST_ID)
+			.httpOnly();
+	}
+
+	private ExtendedDescriptor pause(RouteRequest request) {
+		QueuePart part = requestedPart(request, this.queueNameCheck.checkedQueueName(request));
+		PartPauses.Result result = pause(part, request.get(QueueRoutes.PAUSE_UNTIL), request.audit());
+		result.warnings().forEach(request::warn);
+		ExtendedDescriptor answer = new ExtendedDescriptor(Outcomes.of(request, result.isChanged(), "paused"));
+		return (part.concurrencyKey() != null) ? withRunningJobs(answer, part) : answer;
+	}
+
+	private PartPauses.Result pause(QueuePart part, @Nullable Instant until, Audit audit) {
+		PartPauses pauses = this.jobs.partPauses();
+		try {
+			return (until != null) ? pauses.pause(part, until, audit) : pauses.pause(part, audit);
+		}
+		catch (IllegalStateException ex) {
+			// There are too many pauses, or an older worker would ignore this one.
+			String message = Objects.toString(ex.getMessage());
+			throw new InvalidEndpointRequestException(message, message, ex);
+		}
+	}
+
+	// No filter of a bulk action selects exactly one key, so an abort needs the ids.
+	private ExtendedDescriptor withRunningJobs(ExtendedDescriptor answer, QueuePart part) {
+		Page<JobSummary> running = this.jobs
+			.list(new JobFilter(part.queue(), part.type(), JobState.RUNNING, null, null, null), null, Bounds.MAX_PAGE);
+		List<UUID> ids = running.items()
+			.stream()
+			.map(JobSummary::id)
+			.filter((id) -> Objects.equals(this.keys.of(id), part.concurrencyKey()))
+			.toList();
+		return answer.with("runningJobIds", ids).with("capped", running.next() != null);
+	}
+
+	private ActionDescriptor resume(RouteRequest request) {
+		UUID id = request.get(PAUSE_ID);
+		Optional<QueuePart> part = (id != null) ? pausedPart(request, id)
+				: Optional.of(requestedPart(request, request.name()));
+		boolean resumed = part.isPresent() && this.jobs.partPauses().resume(part.get(), request.audit());
+		return Outcomes.of(request, resumed, "resumed");
+	}
+
+	private Optional<QueuePart> pausedPart(RouteRequest request, UUID id) {
+		if (request.get(Parameters.TYPE) != null || request.get(CONCURRENCY_KEY) != null
+				|| request.get(KEY_OF) != null) {
+			throw Refusal.of(PAUSE_ID.name(), "cannot be combined with 'type', 'concurrencyKey' or 'keyOf'");
+		}
+		Optional<QueuePart> part = this.jobs.partPauses()
+			.list()
+			.stream()
+			.filter((pause) -> pause.id().equals(id))
+			.map(PartPause::part)
+			.findFirst();
+		if (part.isPresent() && !part.get().queue().equals(request.name())) {
+			throw Refusal.of(PAUSE_ID.name(), "must be the id of a pause in the queue '%s'".formatted(request.name()));
+		}
+		return part;
+	}
+
+	private QueuePart requestedPart(RouteRequest request, String queue) {
+		String type = request.get(Parameters.TYPE);
+		String key = requestedKey(request, queue);
+		if (key != null) {
+			return (type != null) ? QueuePart.ofTypeAndKey(queue, type, key) : QueuePart.ofKey(queue, key);
+		}
+		if (type == null) {
+			throw Refusal.of(Parameters.TYPE.name(),
+					"is required, unless you give 'concurrencyKey' or 'keyOf'. For a whole queue, use /queues");
+		}
+		return QueuePart.ofType(queue, type);
+	}
+
+	private @Nullable String requestedKey(RouteRequest request, String queue) {
+		UUID jobId = request.get(KEY_OF);
+		if (jobId == null) {
+			return request.get(CONCURRENCY_KEY);
+		}
+		if (request.get(CONCURRENCY_KEY) != null) {
+			throw Refusal.of(KEY_OF.name(), "cannot be combined with 'concurrencyKey'");
+		}
+		return this.jobs.find(jobId)
+			.filter((job) -> job.queue().equals(queue))
+			.map((job) -> this.keys.of(jobId))
+			.orElseThrow(() -> Refusal.of(KEY_OF.name(),
+					"must be the id of a job in the queue '%s' that has a concurrency key".formatted(queue)));
+	}
+
+}

@@ -1,0 +1,169 @@
+package dev.workhorse.autoconfigure.internal.endpoint.queue;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.autoconfigure.actuate.PageDescriptor;
+import dev.workhorse.autoconfigure.internal.endpoint.response.ConcurrencyKeys;
+import dev.workhorse.autoconfigure.internal.endpoint.response.Descriptors;
+import dev.workhorse.autoconfigure.internal.endpoint.route.ExtendedDescriptor;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameter;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Refusal;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
+import dev.workhorse.autoconfigure.internal.endpoint.route.ValueMasker;
+import dev.workhorse.operations.JobDetails;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.PartPause;
+import dev.workhorse.operations.QueuePart;
+import dev.workhorse.operations.WorkerNode;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.SanitizableData;
+
+/**
+ * Describes the pauses of job types and concurrency keys, and where a type can be paused.
+ */
+final class PartPauseView {
+
+	private static final Parameter<UUID> JOB = Parameter.of("job", UUID.class).asFilter();
+
+	static final List<Parameter<?>> PARAMETERS = List.of(Parameters.QUEUE, Parameters.TYPE, JOB, Parameters.PAGE_CURSOR,
+			Parameters.PAGE_SIZE);
+
+	private static final int MAX_JOBS_SAMPLED = 100;
+
+	private final Jobs jobs;
+
+	private final ConcurrencyKeys keys;
+
+	PartPauseView(Jobs jobs, ConcurrencyKeys keys) {
+		this.jobs = jobs;
+		this.keys = keys;
+	}
+
+	ExtendedDescriptor list(RouteRequest request) {
+		int size = request.pageSize();
+		if (size < 1 || size > Bounds.MAX_PAGE) {
+			throw Refusal.of(Parameters.PAGE_SIZE.name(), "must be 1 to " + Bounds.MAX_PAGE);
+		}
+		Cursor after = Cursor.parse(request.pageCursor());
+		Predicate<QueuePart> filter = filter(request);
+		List<PartPause> matching = this.jobs.partPauses()
+			.list()
+			.stream()
+			.filter((pause) -> filter.test(pause.part()))
+			.toList();
+		List<PartPause> rest = matching.stream()
+			.filter((pause) -> after == null || Cursor.LATEST_FIRST.compare(Cursor.of(pause), after) > 0)
+			.sorted(Comparator.comparing(Cursor::of, Cursor.LATEST_FIRST))
+			.toList();
+		List<Item> items = rest.stream().limit(size).map((pause) -> Item.of(pause, request.masker())).toList();
+		String next = (rest.size() > size) ? Cursor.of(rest.get(size - 1)).text() : null;
+		return new ExtendedDescriptor(new PageDescriptor<>(items, next)).with("total", matching.size());
+	}
+
+	private Predicate<QueuePart> filter(RouteRequest request) {
+		String queue = request.get(Parameters.QUEUE);
+		String type = request.get(Parameters.TYPE);
+		UUID job = request.get(JOB);
+		Predicate<QueuePart> named = (part) -> (queue == null || queue.equals(part.queue()))
+				&& (type == null || type.equals(part.type()));
+		return (job != null) ? named.and(covering(job)) : named;
+	}
+
+	private Predicate<QueuePart> covering(UUID jobId) {
+		JobDetails job = this.jobs.find(jobId).orElse(null);
+		if (job == null) {
+			return (part) -> false;
+		}
+		String key = this.keys.of(jobId);
+		return (part) -> part.queue().equals(job.queue()) && covers(part.type(), job.type())
+				&& covers(part.concurrencyKey(), key);
+	}
+
+	private static boolean covers(@Nullable String paused, @Nullable String value) {
+		return paused == null || paused.equals(value);
+	}
+
+	/**
+	 * List the queues in which a type must be paused to stop it: those from which a live
+	 * node takes it, and those in which its jobs wait for a node.
+	 */
+	PageDescriptor<String> queuesOf(String type) {
+		List<WorkerNode> nodes = this.jobs.workers().stream().filter((node) -> node.types().contains(type)).toList();
+		// Workers may be scaled to zero, or stopped because of this very type.
+		boolean allDead = nodes.stream().noneMatch(WorkerNode::alive);
+		SortedSet<String> queues = new TreeSet<>();
+		nodes.stream().filter((node) -> allDead || node.alive()).forEach((node) -> queues.addAll(node.queues()));
+		this.jobs.unhandledTypes()
+			.stream()
+			.filter((unhandled) -> unhandled.type().equals(type))
+			.forEach((unhandled) -> queues.add(unhandled.queue()));
+		this.jobs.search(JobSearch.of(JobFilter.all().ofType(type)).waitingToRun(), null, MAX_JOBS_SAMPLED)
+			.hits()
+			.forEach((hit) -> queues.add(hit.queue()));
+		return Descriptors.onlyPage(List.copyOf(queues));
+	}
+
+	/**
+	 * A position in the list. It reveals no key, and stays valid when its pause ends.
+	 */
+	private record Cursor(Instant pausedAt, UUID id) {
+
+		static final Comparator<Cursor> LATEST_FIRST = Comparator.comparing(Cursor::pausedAt)
+			.thenComparing(Cursor::id)
+			.reversed();
+
+		static Cursor of(PartPause pause) {
+			return new Cursor(pause.pausedAt(), pause.id());
+		}
+
+		static @Nullable Cursor parse(@Nullable String text) {
+			if (text == null) {
+				return null;
+			}
+			int separator = text.indexOf('_');
+			try {
+				return new Cursor(Instant.parse(text.substring(0, Math.max(0, separator))),
+						UUID.fromString(text.substring(separator + 1)));
+			}
+			catch (DateTimeException | IllegalArgumentException ex) {
+				throw Refusal.of(Parameters.PAGE_CURSOR.name(), "must be the 'next' of an earlier page");
+			}
+		}
+
+		String text() {
+			return this.pausedAt + "_" + this.id;
+		}
+
+	}
+
+	/**
+	 * The JSON form of a {@link PartPause}.
+	 */
+	private record Item(UUID id, String queue, @Nullable String type, @Nullable Object concurrencyKey, String source,
+			Instant pausedAt, String by, String reason, @Nullable Instant until, long waitingJobs, boolean capped) {
+
+		static Item of(PartPause pause, ValueMasker masker) {
+			QueuePart part = pause.part();
+			String key = part.concurrencyKey();
+			Object shown = masker.maskText("concurrencyKey", key);
+			// Without a key, the entry would look like the pause of a whole type.
+			return new Item(pause.id(), part.queue(), part.type(),
+					(key != null && shown == null) ? SanitizableData.SANITIZED_VALUE : shown, pause.source(),
+					pause.pausedAt(), pause.by(), pause.reason(), pause.until(), pause.waitingJobs(), pause.isCapped());
+		}
+
+	}
+
+}
