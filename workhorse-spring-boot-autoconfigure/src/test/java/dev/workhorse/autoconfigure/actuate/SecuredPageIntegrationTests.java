@@ -11,6 +11,8 @@ import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.autoconfigure.WorkhorseCustomizer;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.PartPause;
+import dev.workhorse.operations.QueuePart;
 import dev.workhorse.operations.TimelineEntry;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
@@ -72,7 +74,8 @@ class SecuredPageIntegrationTests {
 	void linkSurvivesTheLoginAndOnlyOperatorsAct(Class<?> application, String place) throws Exception {
 		try (ConfigurableApplicationContext shop = start(application, place); Browser browser = new Browser()) {
 			UUID job = shop.getBean(Queue.class)
-				.enqueue("later", 1, EnqueueOptions.idempotency(Idempotency.key("größe+" + place)));
+				.enqueue("later", 1,
+						EnqueueOptions.idempotency(Idempotency.key("größe+" + place)).concurrencyKey("acme"));
 			// cookies ignore ports, so only another host name gets a session of its own
 			String readersPage = address(shop).replace("localhost", "127.0.0.1");
 			signIn(browser, readersPage, "reader");
@@ -82,9 +85,10 @@ class SecuredPageIntegrationTests {
 			assertThat(browser.awaitText("All keys")).doesNotContain("Release…");
 			browser.click(job.toString().substring(24));
 			assertThat(browser.awaitText("What happened")).contains("You have read-only access")
-				.doesNotContain("Cancel…", "Copy…");
+				.doesNotContain("Cancel…", "Copy…", "Pause type…", "Pause key…");
 
 			signIn(browser, browser.run("location.href").asText().replace("127.0.0.1", "localhost"), "grace");
+			pauseAndResumeMaskedKey(browser, shop.getBean(Jobs.class));
 			browser.click("Cancel…");
 			assertThat(browser.awaitText("Cancel the job?")).doesNotContain("Your name");
 			browser.type("reason", "ordered twice");
@@ -100,6 +104,20 @@ class SecuredPageIntegrationTests {
 				.filteredOn((complaint) -> complaint.contains("Content Security Policy"))
 				.isEmpty();
 		}
+	}
+
+	private static void pauseAndResumeMaskedKey(Browser browser, Jobs jobs) throws Exception {
+		browser.click("Pause key…");
+		browser.fill("Reason", "unpaid");
+		browser.click("Pause");
+		browser.click("Close");
+		assertThat(browser.awaitText("grace: unpaid")).contains("the key ******").doesNotContain("acme");
+		assertThat(jobs.partPauses().list()).extracting(PartPause::part)
+			.containsExactly(QueuePart.ofKey("default", "acme"));
+		browser.click("Resume…");
+		browser.fill("Reason", "paid");
+		browser.click("Resume");
+		browser.awaitText("Resumed this key in default.");
 	}
 
 	private static void startNewJobSinceMaskedOneCannotBeCopied(Browser browser, Jobs jobs) throws Exception {

@@ -8,6 +8,7 @@ import { link } from './route.js';
 import { HowToAct, mayAct } from './question.js';
 import { Filter, Field, JobLink, Next, Table, Tags, Time, TimeField } from './parts.js';
 import { BulkButton, failedWithPrerequisite } from './bulk.js';
+import { PauseType } from './pause-part.js';
 import { RunAllAgain, ofGroup } from './recover.js';
 
 export const title = () => 'Failed';
@@ -28,7 +29,9 @@ const Choices = ({ jobs, ...props }) => mayAct && html`
 
 const groupColumns = (filter) => [
   { name: 'jobs', kind: 'number', cell: ({ jobs }) => number(jobs) },
-  { name: 'type', cell: ({ type, errorName: errorType }) => html`<a href=${link('failed', null, { ...filter, type, errorType })}>${type}</a>` },
+  { name: 'type', cell: ({ type, errorName: errorType }) => html`
+    <a href=${link('failed', null, { ...filter, type, errorType })}>${type}</a>
+    ${mayAct && html`<p class="pause-type"><${PauseType} type=${type} queue=${filter.queue} /></p>`}` },
   { name: 'latest error', kind: 'main', cell: ErrorText },
   { name: 'first', kind: 'number wide', cell: ({ firstAt }) => html`<${Time} at=${firstAt} />` },
   { name: 'latest', kind: 'number wide', cell: ({ latestAt }) => html`<${Time} at=${latestAt} />` },

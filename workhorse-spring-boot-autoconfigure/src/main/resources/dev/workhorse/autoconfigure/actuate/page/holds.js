@@ -3,6 +3,7 @@
 import { html } from './preact.js';
 import { many, number } from './format.js';
 import { JobLink, Time } from './parts.js';
+import { ConcurrencyKey } from './pause-part.js';
 import { link } from './route.js';
 
 /**
@@ -18,7 +19,7 @@ const conditions = ({ filter }) => filter && html` with <code>${typeof filter ==
   : Object.entries(filter).map(([pointer, value]) => `${pointer} = ${JSON.stringify(value)}`).join(', ')}</code>`;
 
 /** @param {Hold} hold */
-const key = ({ concurrencyKey }) => html`key <code>${concurrencyKey}</code>`;
+const key = ({ concurrencyKey }) => html`key <${ConcurrencyKey} value=${concurrencyKey ?? ''} />`;
 
 /** @param {Hold} hold */
 const rate = ({ kind, limit, until }) => html`has used its <code>${kind}</code> of ${many(limit, 'start')} until <${Time} at=${until} />`;
@@ -48,6 +49,8 @@ const SENTENCES = {
   debounce: ({ until }) => html`Debouncing: later requests with its key are merged into this job until <${Time} at=${until} />.`,
   'lingering-handler': () => html`An earlier handler of its key or schedule <a href=${link('overview')}>has not returned</a>.`,
   paused: ({ until }, queue) => html`The queue ${queue} is paused${until && html` until <${Time} at=${until} />`}.`,
+  'paused-part': (hold, queue) => html`The ${hold.name ? html`type <code>${hold.name}</code>` : key(hold)} is paused${
+    hold.name && hold.concurrencyKey && html` for the ${key(hold)}`} in ${queue}${hold.until && html` until <${Time} at=${hold.until} />`}.`,
   unhandled: (hold, queue) => html`No running node handles this type in the queue ${queue}.`,
   concurrency: ({ limit }, queue) => html`The queue ${queue} is at capacity: its <code>concurrency</code> allows ${many(limit, 'job')} across all nodes.`,
   'total-concurrency': ({ kind, limit }, queue) => html`The queue ${queue} has reached its <code>${kind}</code> of ${limit}.`,
@@ -73,5 +76,5 @@ export const Why = ({ holds = [] }) => holds.map((hold, index) => html`${index >
  */
 export const Holds = ({ holds }) => holds.length > 0 && html`
   <ul class="concerns" aria-label="Why the job is waiting">
-    ${holds.map((hold) => html`<li key=${hold.kind}><div><p>${sentence(hold)}</p></div></li>`)}
+    ${holds.map((hold) => html`<li><div><p>${sentence(hold)}</p></div></li>`)}
   </ul>`;

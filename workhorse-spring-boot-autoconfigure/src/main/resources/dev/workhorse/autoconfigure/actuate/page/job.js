@@ -20,6 +20,8 @@ import { Release } from './keys.js';
 import { withLingering } from './lingering.js';
 import { Links, WorkflowLink, withLinks } from './links.js';
 import { Copy } from './new-job.js';
+import { ConcurrencyKey, PauseKey, PauseType } from './pause-part.js';
+import { PausedParts, loadPauses } from './pauses.js';
 import { Dismiss, RunAgain, StartOver } from './recover.js';
 import { SignalWait, UnreadSignals, withSignalWait } from './signals.js';
 import { Timeline } from './timeline.js';
@@ -29,7 +31,9 @@ const MASKED = '******';
 
 export const title = ({ name }) => `Job ${name}`;
 
-export const load = ({ name }) => get(`diagnoses/${name}`).then(withSignalWait).then(withLinks).then(withLingering).then(withFailure);
+const withPauses = async (job) => (job.holds.some(({ kind }) => kind === 'paused-part') ? { ...job, pauses: await loadPauses({ job: job.id }) } : job);
+
+export const load = ({ name }) => get(`diagnoses/${name}`).then(withSignalWait).then(withLinks).then(withLingering).then(withFailure).then(withPauses);
 
 export const View = ({ data: job }) => html`
   <h1>${job.type} <${State} state=${job.state} holds=${job.holds} /></h1>
@@ -42,6 +46,7 @@ export const View = ({ data: job }) => html`
   <${ReportedProgress} value=${job.progress} />
   <${Holds} holds=${job.holds.filter((hold) => !hasOwnSection(hold, job))} />
   <${Actions} job=${job} />
+  <${PausedParts} pauses=${job.pauses} />
   <${JobLog} key=${job.id} log=${job.log} failure=${job.failedAttempts.at(-1)} />
   <${Links} job=${job} />
   <${Waterfall} spans=${job.spans} capped=${job.spansCapped} manyChildren=${job.children.capped} />
@@ -139,6 +144,7 @@ function Actions({ job }) {
       ${state === 'running' && html`<${Act} danger label="Interrupt…" title="Cancel the job and interrupt its handler?" confirm="Interrupt"
         text="This interrupts the handler’s thread." fields=${ending} run=${run('cancel', { interrupt: true })} />`}
       ${!job.erasure && !failureOf && !(state === 'failed' && !isOpen) && html`<${Copy} job=${job} copy=${copy} />`}
+      <${PauseType} type=${type} queue=${job.queue} />
       <${WorkflowLink} job=${job} />
       ${state === 'failed' && errorType && html`<a class="button" href=${link('failed', null, { type, errorType })}>Same error</a>`}
       ${!job.erasure && html`<${BulkButton} action="erase" filter=${{ ids: id }} />`}
@@ -160,6 +166,7 @@ function Facts({ job }) {
     queue: html`<a href=${link('queue', job.queue)}>${job.queue}</a>`,
     tags: job.tags.length > 0 && html`<${Tags} tags=${job.tags} />`,
     key: job.key && !isFreedByItsEnd(job) && html`<${Key} ...${job.key} />`,
+    'concurrency key': job.concurrencyKey && html`<${ConcurrencyKey} value=${job.concurrencyKey} /> <${PauseKey} job=${job} />`,
     attempts: `${job.attempt} of ${job.maxAttempts}`,
     postponed: job.postponements > 0 && many(job.postponements, 'time'),
     node: job.node,

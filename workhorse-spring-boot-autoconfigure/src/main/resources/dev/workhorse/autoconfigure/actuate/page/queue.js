@@ -7,6 +7,8 @@ import { ErrorText } from './error.js';
 import { count, many } from './format.js';
 import { Limits } from './limits.js';
 import { JobLink, Time } from './parts.js';
+import { PausePart, UntilField } from './pause-part.js';
+import { PausedParts, loadPauses } from './pauses.js';
 import { Act, HowToAct } from './question.js';
 import { withRetrying } from './retrying.js';
 import { link } from './route.js';
@@ -29,17 +31,14 @@ export const Resume = ({ queue }) => html`
   <${Act} label="Resume…" title=${`Resume ${queue}?`} text="Its jobs start again." confirm="Resume"
     run=${send(queue, 'resume', `${queue} was resumed.`)} />`;
 
-/** The next minute in local time, as a field for a date and time takes it. */
-const nextMinute = () => new Date(Date.now() + (1 - new Date().getTimezoneOffset()) * 60000).toISOString().slice(0, 16);
-
 /** @param {{ queue: string }} props */
-function Pause({ queue }) {
+export function Pause({ queue }) {
   /** @param {{ until: string }} fields */
   const run = ({ until, ...audit }) => send(queue, 'pause', `${queue} is paused.`)(until ? { ...audit, until: new Date(until).toISOString() } : audit);
   return html`
     <${Act} label="Pause…" title=${`Pause ${queue}?`} confirm="Pause" run=${run}
       text="Running jobs finish. No other job of this queue starts until you resume it, or the time below has come."
-      fields=${html`<label>Until (optional)<input type="datetime-local" name="until" min=${nextMinute()} /></label>`} />`;
+      fields=${html`<${UntilField} />`} />`;
 }
 
 /** An operator can take over a pause that would end by itself. @param {Queue} queue */
@@ -106,17 +105,17 @@ export const title = ({ name }) => `Queue ${name}`;
 
 /** @param {{ name: string }} route */
 export async function load({ name }) {
-  const [queues, tuning] = await Promise.all([get('queues'), get(`limits/${name}`)]);
+  const [queues, tuning, pauses] = await Promise.all([get('queues'), get(`limits/${name}`), loadPauses({ queue: name })]);
   const listed = withPauses(queues).find(({ queue }) => queue === name);
   if (listed || !queues.capped) {
-    return { queue: listed ?? { queue: name, jobs: {}, nodes: [] }, tuning };
+    return { queue: listed ?? { queue: name, jobs: {}, nodes: [] }, tuning, pauses };
   }
   const queue = await get(`queues/${name}`);
-  return { queue: { ...queue, jobs: withRetrying(queue.jobs, queue.retrying) }, tuning };
+  return { queue: { ...queue, jobs: withRetrying(queue.jobs, queue.retrying) }, tuning, pauses };
 }
 
-/** @param {{ route: { name: string }, data: { queue: Queue, tuning: import('./limits.js').Tuning } }} props */
-export const View = ({ route: { name }, data: { queue, tuning } }) => html`
+/** @param {{ route: { name: string }, data: { queue: Queue, tuning: import('./limits.js').Tuning, pauses: unknown } }} props */
+export const View = ({ route: { name }, data: { queue, tuning, pauses } }) => html`
   <h1>Queue ${name}</h1>
   <p class="lead">Served by ${many(queue.nodes.length, 'node')}.<${PauseNote} ...${queue} /></p>
   <${PauseCause} error=${queue.paused?.lastError} />
@@ -124,10 +123,12 @@ export const View = ({ route: { name }, data: { queue, tuning } }) => html`
     <a class="button" href=${link('jobs', null, { queue: name })}>Show jobs</a>
     <${PausedJobs} queue=${name} error=${queue.paused?.lastError} />
     <${Controls} ...${queue} />
+    <${PausePart} queue=${name} />
     <${BulkButton} action="purge" filter=${{ queue: name }} />
   </div>
   <${HowToAct} />
   <div class="queue-counts">
     ${STATES.map((state) => html`<a href=${link('jobs', null, state === 'retrying' ? { queue: name, retrying: 'true' } : { queue: name, state })}><b>${count(queue.jobs[state])}</b> ${state === 'retrying' ? 'to retry later' : state}</a>`)}
   </div>
+  <${PausedParts} pauses=${pauses} />
   <${Limits} queue=${name} tuning=${tuning} />`;

@@ -3,6 +3,8 @@
 import { html, useState } from './preact.js';
 import { CountedErrors } from './error.js';
 import { duration, number } from './format.js';
+import { PauseType } from './pause-part.js';
+import { mayAct } from './question.js';
 import { link } from './route.js';
 
 /**
@@ -86,12 +88,14 @@ export function TypeTable({ report }) {
             <th scope="col" class="number ${column.kind === 'wide' ? 'wide' : ''}" aria-sort=${column === sorted ? 'descending' : undefined}>
               <button onClick=${() => setSortedBy(column === sorted ? null : index)}>${column.name}</button>
             </th>`)}
+          ${mayAct && html`<th scope="col"><span class="unseen">actions</span></th>`}
         </tr></thead>
         <tbody>
           ${(showsAll ? rows : rows.slice(0, FIRST_ROWS)).map((row) => html`
             <tr key=${row.type}>
               <td class="main"><a href=${jobsOf(row)}>${breakable(row.type)}</a><${CountedErrors} ...${row} /></td>
               ${columns.map((column) => html`<${Cell} row=${row} column=${column} jobsOf=${jobsOf} />`)}
+              ${mayAct && html`<td class="buttons"><${PauseType} type=${row.type} /></td>`}
             </tr>`)}
         </tbody>
       </table>

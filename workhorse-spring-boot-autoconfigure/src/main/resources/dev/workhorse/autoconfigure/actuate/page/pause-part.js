@@ -1,0 +1,167 @@
+// Pauses a job type or a concurrency key, says what became of it, and offers to abort the jobs that still run.
+
+import { html, useEffect, useState } from './preact.js';
+import { get, post } from './api.js';
+import { BulkButton } from './bulk.js';
+import { AuditFields, Failure, openDialog, submitted } from './dialog.js';
+import { many } from './format.js';
+import { link } from './route.js';
+import { mayAct } from './question.js';
+
+/** @typedef {{ type?: string, concurrencyKey?: string, keyOf?: string }} Part */
+/**
+ * @typedef {{ queue: string, outcome?: string, warnings?: string[], runningJobIds?: string[], capped?: boolean,
+ *   error?: Error & { status?: number } }} Result
+ */
+
+/** The next minute in local time, as a field for a date and time takes it. */
+const nextMinute = () => new Date(Date.now() + (1 - new Date().getTimezoneOffset()) * 60000).toISOString().slice(0, 16);
+
+export const UntilField = () => html`<label>Until (optional)<input type="datetime-local" name="until" min=${nextMinute()} /></label>`;
+
+/**
+ * Quotes a key whose spaces or line breaks could not be seen otherwise.
+ * @param {{ value: string }} props
+ */
+export const ConcurrencyKey = ({ value }) => html`
+  <code class="concurrency-key">${/^[\s"]|\s$|\p{Cc}/u.test(value) ? JSON.stringify(value) : value}</code>`;
+
+const CHILDREN = 'A child job does not inherit its parent’s key, so this pause does not reach it.';
+
+/**
+ * Pauses a part in each queue. A refusal in one queue does not keep the others running.
+ * @param {string[]} queues
+ * @param {Record<string, string | undefined>} request
+ */
+async function pauseIn(queues, request) {
+  /** @type {Result[]} */
+  const results = [];
+  for (const queue of queues) {
+    const answer = await post(`part-pauses/${queue}`, { action: 'pause', ...request }).catch((error) => ({ error }));
+    results.push({ ...answer, queue });
+  }
+  return results;
+}
+
+/**
+ * The filter of the running jobs, unless an aborted one could start again at once.
+ * @param {Part} part
+ * @param {Result[]} results
+ */
+function runningJobs({ type }, results) {
+  const [{ queue, runningJobIds }] = results;
+  if (results.some(({ error }) => error) || runningJobIds?.length === 0) {
+    return undefined;
+  }
+  return runningJobIds ? { ids: runningJobIds.join(',') } : { type, queue: results.length === 1 ? queue : undefined };
+}
+
+/** @param {Result} result */
+const QueueResult = ({ queue, outcome, warnings = [], capped, error }) => html`
+  <li>
+    ${error ? 'Could not pause' : outcome === 'paused' ? 'Paused' : 'Already paused'} in the queue <b>${queue}</b>.
+    <${Failure} error=${error} />
+    ${warnings.map((warning) => html`<p class="warning">${warning}</p>`)}
+    ${capped && html`<p class="warning">Too many jobs are running to check them all, so an abort may miss some.</p>`}
+  </li>`;
+
+/** @param {{ part: Part, results: Result[], close: () => void }} props */
+function Paused({ part, results, close }) {
+  const running = runningJobs(part, results);
+  const failed = results.filter(({ error }) => error);
+  return html`
+    <h2 id="dialog-title">${failed.length ? `Not paused in ${many(failed.length, 'queue')}` : 'The jobs are paused'}</h2>
+    <div role="status"><ul class="pause-results">${results.map((result) => html`<${QueueResult} key=${result.queue} ...${result} />`)}</ul></div>
+    ${failed.map(({ queue }) => html`<p class="hint"><a href=${link('queue', queue)} onClick=${close}>Open the queue ${queue}</a> to pause all of it.</p>`)}
+    ${failed.length === 0 && html`
+      <p class="hint">${running ? 'Running jobs continue. If you abort them, they wait for the resume, too.' : 'None of them is running.'}</p>`}
+    <div class="buttons">
+      <button ref=${focus} onClick=${close}>Close</button>
+      ${running && html`<span onClick=${close}><${BulkButton} action="abort" label="Abort running jobs…" filter=${running} /></span>`}
+    </div>`;
+}
+
+/** @param {HTMLElement | null} element */
+const focus = (element) => element?.focus();
+
+/**
+ * @param {{ title: string, part?: Part, queues?: string[], error?: Error, close: () => void, children: unknown }} props
+ *   The fields among the children add to the part. Nothing can be sent until there are `queues`.
+ */
+function PauseForm({ title, part, queues, error, close, children }) {
+  const [state, setState] = useState({});
+
+  /** @param {import('./dialog.js').Submit} event */
+  async function submit(event) {
+    const { until, ...fields } = submitted(event);
+    const request = { ...part, ...fields, until: until && new Date(until).toISOString() };
+    if (!request.type && !request.concurrencyKey && !request.keyOf) {
+      setState({ incomplete: true });
+    } else if (queues && !state.busy) {
+      setState({ busy: true });
+      setState({ request, results: await pauseIn(queues, request) });
+    }
+  }
+
+  if (state.results?.some((/** @type {Result} */ result) => !result.error)) {
+    return html`<${Paused} part=${state.request} results=${state.results} close=${close} />`;
+  }
+  return html`
+    <form class="pause-part" onSubmit=${submit}>
+      <h2 id="dialog-title">${title}</h2>
+      <p>These jobs wait on all nodes, and so do new ones, until you resume them or the time below has come. All other jobs go on.</p>
+      ${children}
+      ${queues && html`<${UntilField} /><${AuditFields} focus />`}
+      ${state.incomplete && html`<p class="warning" role="alert">Enter a job type, a concurrency key or both.</p>`}
+      ${(state.results ?? [{ error }]).map((/** @type {Result} */ result) => html`<${Failure} error=${result.error} />`)}
+      <div class="buttons">
+        <button type="button" onClick=${close}>Go back</button>
+        ${queues && html`<button class="primary">${state.busy ? 'Working…' : 'Pause'}</button>`}
+      </div>
+    </form>`;
+}
+
+/** @param {{ type: string, queue?: string, close: () => void }} props */
+function TypeDialog({ type, queue, close }) {
+  const [{ queues, error }, setFound] = useState({});
+  useEffect(() => {
+    get(`type-queues/${type}`).then(({ items }) => {
+      const all = [...new Set([...items, queue])].filter(Boolean);
+      setFound({ queues: all.length ? all : ['default'] });
+    }, (failure) => setFound({ error: failure }));
+  }, []);
+  return html`
+    <${PauseForm} title=${`Pause ${type}?`} part=${{ type }} queues=${queues} error=${error} close=${close}>
+      ${queues ? html`<p class="bulk-scope">In the ${queues.length > 1 ? 'queues' : 'queue'} <b>${queues.join(', ')}</b></p>`
+        : !error && html`<p class="hint" role="status">Looking for its queues…</p>`}
+    <//>`;
+}
+
+/** @type {(label: string, content: (close: () => void) => unknown, name?: string) => unknown} */
+const opener = (label, content, name) => mayAct && html`<button class="open-pause" aria-label=${name} onClick=${() => openDialog(content)}>${label}</button>`;
+
+/** @param {{ type: string, queue?: string }} props The `queue` is covered even if no node takes the type from it. */
+export const PauseType = ({ type, queue }) => opener('Pause type…',
+  (close) => html`<${TypeDialog} type=${type} queue=${queue} close=${close} />`, `Pause type ${type}`);
+
+/**
+ * Names the key by its job, so that it may be masked.
+ * @param {{ job: { id: string, type: string, queue: string, concurrencyKey: string } }} props
+ */
+export const PauseKey = ({ job }) => opener('Pause key…', (close) => html`
+  <${PauseForm} title="Pause this job’s concurrency key?" part=${{ keyOf: job.id }} queues=${[job.queue]} close=${close}>
+    <p class="bulk-scope">The key <${ConcurrencyKey} value=${job.concurrencyKey} /> in the queue <b>${job.queue}</b></p>
+    <p>${CHILDREN}</p>
+    <label class="choice"><input type="checkbox" name="type" value=${job.type} />Only jobs of the type ${job.type}</label>
+  <//>`);
+
+/**
+ * Takes a type or key that no job has yet. A key can have line breaks, which an input would drop.
+ * @param {{ queue: string }} props
+ */
+export const PausePart = ({ queue }) => opener('Pause a type or key…', (close) => html`
+  <${PauseForm} title=${`Pause a part of ${queue}?`} queues=${[queue]} close=${close}>
+    <label>Job type<input name="type" autocomplete="off" /></label>
+    <label>Concurrency key<textarea name="concurrencyKey" rows="2" autocomplete="off" spellcheck=${false}></textarea></label>
+    <p class="hint">Give one or both, exactly as the jobs have them. ${CHILDREN}</p>
+  <//>`);
