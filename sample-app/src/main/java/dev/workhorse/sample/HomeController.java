@@ -52,6 +52,7 @@ final class HomeController {
 			  curl -X POST {url}/try/outage     an outage that heals
 			  curl -X POST {url}/try/approval   a refund to approve
 			  curl -X POST {url}/try/workflow   a failed workflow to finish
+			  curl -X POST {url}/try/pause      a harmful job type to pause
 
 			Open {url}/actuator/workhorse in a browser to see the jobs.
 			""";

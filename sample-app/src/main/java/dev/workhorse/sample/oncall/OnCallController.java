@@ -26,6 +26,8 @@ final class OnCallController {
 
 	private static final Duration OUTAGE = Duration.ofSeconds(30);
 
+	private static final Duration REMINDER_INTERVAL = Duration.ofSeconds(5);
+
 	private final StagedFaults faults;
 
 	private final Newsletters newsletters;
@@ -34,11 +36,15 @@ final class OnCallController {
 
 	private final Shipments shipments;
 
-	OnCallController(StagedFaults faults, Newsletters newsletters, Refunds refunds, Shipments shipments) {
+	private final Reminders reminders;
+
+	OnCallController(StagedFaults faults, Newsletters newsletters, Refunds refunds, Shipments shipments,
+			Reminders reminders) {
 		this.faults = faults;
 		this.newsletters = newsletters;
 		this.refunds = refunds;
 		this.shipments = shipments;
+		this.reminders = reminders;
 	}
 
 	@PostMapping("/try/outage")
@@ -61,6 +67,14 @@ final class OnCallController {
 		this.faults.jamPrinterAt(parcels.get(1));
 		UUID job = this.shipments.ship(GRACE, orderId, parcels);
 		return show("Run the failed jobs again", "/workflow/" + job);
+	}
+
+	@PostMapping("/try/pause")
+	ResponseEntity<String> pause() {
+		for (int i = 0; i < READERS.size(); i++) {
+			this.reminders.sendTo(Customer.named(READERS.get(i)), REMINDER_INTERVAL.multipliedBy(i));
+		}
+		return show("Pause the reminders, and resume them", "/jobs?type=reminder.send");
 	}
 
 	private static String newOrderId() {

@@ -63,7 +63,8 @@ class OnCallIntegrationTests {
 		assertThat(this.shop.get().uri("/").header("Accept", "text/html,*/*;q=0.8"))
 			.hasContentTypeCompatibleWith(MediaType.TEXT_HTML)
 			.bodyText()
-			.contains("action=\"try/outage\"", "action=\"try/approval\"", "action=\"try/workflow\"");
+			.contains("action=\"try/outage\"", "action=\"try/approval\"", "action=\"try/workflow\"",
+					"action=\"try/pause\"");
 		assertThat(this.shop.get().uri("/").accept(MediaType.ALL)).hasContentTypeCompatibleWith(MediaType.TEXT_PLAIN)
 			.bodyText()
 			.contains("curl -X POST http://localhost/try/outage");
@@ -112,6 +113,33 @@ class OnCallIntegrationTests {
 	}
 
 	@Test
+	void pausedRemindersWaitWhileTheirQueueGoesOn() {
+		stage("pause");
+		this.tester.runDue();
+		actOnReminders("pause", "type", "reminder.send");
+		stage("approval");
+		this.tester.advance(Duration.ofMinutes(2));
+		assertThat(states("reminder.send")).filteredOn(JobState.SUCCEEDED::equals).hasSize(1);
+		assertThat(states("refund.decide")).containsExactly(JobState.WAITING);
+
+		UUID alan = find(JobFilter.all().tagged("customer:alan")).get(0).id();
+		actOnReminders("pause", "keyOf", alan);
+		actOnReminders("resume", "type", "reminder.send");
+		this.tester.runDue();
+		assertThat(states("reminder.send")).filteredOn(JobState.SUCCEEDED::equals).hasSize(11);
+		actOnReminders("resume", "keyOf", alan);
+		this.tester.runDue();
+		assertThat(states("reminder.send")).hasSize(12).containsOnly(JobState.SUCCEEDED);
+	}
+
+	private void actOnReminders(String action, String member, Object value) {
+		assertThat(this.shop.post()
+			.uri("/actuator/workhorse/part-pauses/default")
+			.contentType(MediaType.APPLICATION_JSON)
+			.content("{\"action\": \"%s\", \"%s\": \"%s\"}".formatted(action, member, value))).hasStatusOk();
+	}
+
+	@Test
 	void operatorSendsANewsletterByHandAndAgain() {
 		startNewsletter("{\"action\": \"start\", \"requestId\": \"1\", \"payload\": {\"to\": \"ada@example.com\"}}");
 		startNewsletter("{\"action\": \"start\", \"requestId\": \"2\", \"copyOf\": \"%s\"}"
@@ -138,7 +166,7 @@ class OnCallIntegrationTests {
 	private void stage(String situation) {
 		assertThat(this.shop.post().uri("/try/" + situation)).hasStatus(HttpStatus.SEE_OTHER)
 			.redirectedUrl()
-			.matches("http://localhost/actuator/workhorse#/((job|workflow)/[-0-9a-f]{36})?");
+			.matches("http://localhost/actuator/workhorse#/((job|workflow)/[-0-9a-f]{36}|jobs\\?type=reminder.send)?");
 	}
 
 	private List<JobState> states(String type) {
