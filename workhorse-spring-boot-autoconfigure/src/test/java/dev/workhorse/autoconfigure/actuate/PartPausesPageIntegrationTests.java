@@ -16,6 +16,7 @@ import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.PartPause;
@@ -98,7 +99,7 @@ class PartPausesPageIntegrationTests {
 			long payments = count("payment");
 			Polling.await("more payments").until(() -> count("payment") >= payments + 50);
 			assertThat(page.open("overview").awaitText("Paused types and keys"))
-				.contains("invoice in bulk is paused", "ada: ticket 4711")
+				.contains("Two issues need attention", "ada: ticket 4711")
 				.doesNotContain("Everything is on time");
 			assertThat(count("invoice")).isEqualTo(invoices);
 			assertThat(running("invoice")).isZero();
@@ -206,7 +207,7 @@ class PartPausesPageIntegrationTests {
 		this.browser.awaitText("In the queues");
 		page.inspect("pause-type");
 
-		choose("payment in default is paused", "View");
+		choose("payment", "View");
 		this.browser.awaitText("1 pause, latest first");
 		resume();
 		assertThat(parts()).containsExactly(QueuePart.ofKey("bulk", "globex"));
@@ -271,6 +272,31 @@ class PartPausesPageIntegrationTests {
 		this.browser.awaitText("bulk is paused.");
 	}
 
+	@Test
+	void queueIsPausedBecauseAnOlderWorkerIgnoresThePauseOfAType() throws Exception {
+		this.jobs.partPauses().pause(QueuePart.ofType("default", "invoice"), AUDIT);
+		addOlderWorker("default");
+		choose("has an older release", "Pause…");
+		page.confirm("Pause");
+		this.browser.awaitText("Resume the queue");
+		assertThat(this.jobs.issues().items()).extracting(Issue::kind).containsOnly("paused");
+	}
+
+	@Test
+	void erasureNamesThePauseThatKeepsAKeyUntilItIsResumed() throws Exception {
+		UUID job = send("invoice", "1", "default", "acme");
+		this.jobs.partPauses().pause(QueuePart.ofKey("default", "acme"), AUDIT);
+		page.open("job/" + job).click("Erase data…");
+		this.browser.awaitText("A pause keeps the concurrency key of 1 job");
+		page.confirm("Erase 1 job");
+		this.browser.click("Close");
+		page.open("overview");
+		resume();
+		this.workers.add(this.handlers);
+		Polling.await("the deletion of the key")
+			.until(() -> this.jdbc.queryForObject("select count(*) = 0 from workhorse.part_pause", Boolean.class));
+	}
+
 	private void addOlderWorker(String queue) {
 		this.jdbc.update("""
 				insert into workhorse.worker
@@ -283,7 +309,7 @@ class PartPausesPageIntegrationTests {
 	 * Click a button of the issue that has a text.
 	 */
 	private void choose(String issue, String button) throws Exception {
-		page.open("overview").awaitText(issue);
+		page.open("overview").awaitText(" attention");
 		assertThat(this.browser.run("""
 				[...document.querySelectorAll('.concerns li')]
 				  .filter((issue) => issue.innerText.includes(`%s`))
