@@ -72,7 +72,7 @@ final class OnCallController {
 	@PostMapping("/try/pause")
 	ResponseEntity<String> pause() {
 		for (int i = 0; i < READERS.size(); i++) {
-			this.reminders.sendTo(Customer.named(READERS.get(i)), REMINDER_INTERVAL.multipliedBy(i));
+			this.reminders.sendTo(Customer.named(READERS.get(i)), REMINDER_INTERVAL.multipliedBy(i + 1L));
 		}
 		return show("Pause the reminders, and resume them", "/jobs?type=reminder.send");
 	}

@@ -115,7 +115,7 @@ class OnCallIntegrationTests {
 	@Test
 	void pausedRemindersWaitWhileTheirQueueGoesOn() {
 		stage("pause");
-		this.tester.runDue();
+		this.tester.advance(Duration.ofSeconds(7));
 		actOnReminders("pause", "type", "reminder.send");
 		stage("approval");
 		this.tester.advance(Duration.ofMinutes(2));
