@@ -80,11 +80,7 @@ final class Claims {
 				Step.assume(
 						!world.jobs((job) -> job.state == Job.State.PENDING && job.options.queue().equals(this.queue))
 							.isEmpty());
-				boolean continuesRound = node.worker.isWithinRound(this.queue);
-				claims = register(world, node, node.worker.claim(this.queue, free));
-				if (!continuesRound && !node.worker.isWithinRound(this.queue)) {
-					Order.checkNothingSkipped(world, this.queue, claims);
-				}
+				claims = claim(world, node, free);
 			}
 			else {
 				world.reached("job claimed ahead begins");
@@ -95,6 +91,23 @@ final class Claims {
 				.filter(batched.negate())
 				.forEach((claim) -> begin(world, claim, claim.held::run));
 			Batches.run(world, node, claims.stream().filter(batched).toList());
+		}
+
+		private List<Claim> claim(World world, Node node, int free) {
+			boolean continuesRound = node.worker.isWithinRound(this.queue);
+			SteppedWorker.Claimed claimed = node.worker.claim(this.queue, free);
+			List<Claim> claims = register(world, node, claimed.attempts());
+			if (claimed.parked()) {
+				world.parts.onParking(this.queue);
+				if (claims.isEmpty()) {
+					// a dispatcher claims again at once
+					return claim(world, node, free);
+				}
+			}
+			if (!continuesRound && !node.worker.isWithinRound(this.queue)) {
+				Order.checkNothingSkipped(world, this.queue, claims);
+			}
+			return claims;
 		}
 
 	}

@@ -87,6 +87,7 @@ final class Cluster {
 			while (changed) {
 				world.nodes.get(this.node).worker.poll();
 				world.outages.onPoll();
+				world.parts.onPoll();
 				world.schedules.checkOutdated(world);
 				changed = world.children.cancelOrphans();
 				for (Claim claim : world.claims((each) -> each.leaseUntil < world.now)) {

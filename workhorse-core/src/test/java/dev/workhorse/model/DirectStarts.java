@@ -63,7 +63,7 @@ final class DirectStarts {
 			List<Job> due = world.jobs((job) -> job.state == Job.State.PENDING && job.options.queue().equals(queue)
 					&& (job.dueAt <= world.now || job.mayRunEarly || job.wait != null));
 			long ready = due.stream()
-				.filter((job) -> job.promoted && !job.isHeld() && !world.limits.mayHoldBack(job))
+				.filter((job) -> job.promoted && !job.isHeld() && !world.limits.mayHoldBack(job) && !world.parts.mayHold(job))
 				.count();
 			SteppedWorker.Loan loan = send(world, node);
 			Violation.require(mayBorrow || !loan.lent(), "Only a job that may start at once borrows a slot", this);
@@ -77,7 +77,8 @@ final class DirectStarts {
 				Claims.register(world, node, loan.claimed()).forEach((claim) -> proceed(world, claim));
 			}
 			else if (loan.lent() && keyIsFree) {
-				boolean paused = world.paused.contains(queue);
+				boolean paused = world.paused.contains(queue)
+						|| world.parts.mayHold(this.request.program(), this.request.options());
 				Violation.require(paused || due.size() > spare, "A request with a slot claims its job", this);
 				world.reached("request claims nothing " + ((paused) ? "in a paused queue" : "behind ready jobs"));
 			}

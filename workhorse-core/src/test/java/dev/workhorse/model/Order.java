@@ -9,6 +9,7 @@ final class Order {
 		Violation.require(job.state == Job.State.PENDING, "Only waiting jobs are claimed", job);
 		Violation.require(job.dueAt <= world.now || job.mayRunEarly, "No job is claimed before it is due", job);
 		Violation.require(probe || !world.paused.contains(job.options.queue()), "A paused queue is not claimed", job);
+		Violation.require(!world.parts.mustHold(job), "A paused job is not claimed", job);
 		Violation.require(!job.isHeld(), "A job waits for its prerequisites", job, job.prerequisites);
 		Violation.require(!job.isBehind(), "A job waits for the started job of its key", job, job.after);
 		for (Job other : orderedWith(world, job)) {
@@ -27,7 +28,7 @@ final class Order {
 		boolean roundRobin = world.queues.get(queue).isRoundRobin();
 		for (Job left : world
 			.jobs((job) -> job.state == Job.State.PENDING && job.promoted && job.options.queue().equals(queue))) {
-			if (left.isHeld() || mayWaitForGroup(world, left) || world.limits.mayHoldBack(left)) {
+			if (left.isHeld() || world.parts.mayHold(left) || mayWaitForGroup(world, left) || world.limits.mayHoldBack(left)) {
 				continue;
 			}
 			Violation.require(!claims.isEmpty() || world.limits.mayBeFull(queue),

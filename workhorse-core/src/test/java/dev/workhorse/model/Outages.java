@@ -103,22 +103,34 @@ final class Outages {
 		}
 	}
 
+	/**
+	 * End a handler with a request that uses no attempt.
+	 * @return whether the request may pause, because the attempt had not ended yet
+	 */
+	static boolean postpone(Claim claim, RetryLaterException request) {
+		// until its node learns of an abort, a handler may still pause
+		boolean abandoned = claim.job.aborted && !claim.hasLease() && claim.held.hasEnded();
+		claim.handler.fail(request);
+		if (claim.result != null) {
+			return false;
+		}
+		claim.end(Claim.Result.FAILED);
+		claim.delay = Time.minutes((int) request.delay().toMinutes());
+		claim.postpones = true;
+		claim.postponement = claim.delay;
+		return !abandoned;
+	}
+
 	record Postpone(String handler, int minutes, boolean pausing, boolean recordAtOnce) implements Step {
 
 		@Override
 		public void run(World world) {
 			Claim claim = world.handler(this.handler);
 			Duration delay = Duration.ofMinutes(this.minutes);
-			claim.handler.fail((this.pausing) ? RetryLaterException.pausingQueue("503", delay)
-					: RetryLaterException.withoutAttempt("429", delay));
-			if (claim.result == null) {
-				claim.end(Claim.Result.FAILED);
-				claim.delay = Time.minutes(this.minutes);
-				claim.postpones = true;
-				claim.postponement = claim.delay;
-				if (!claim.job.erased) {
-					extend(world, claim.options.queue(), world.now + claim.delay);
-				}
+			RetryLaterException request = (this.pausing) ? RetryLaterException.pausingQueue("503", delay)
+					: RetryLaterException.withoutAttempt("429", delay);
+			if (postpone(claim, request) && !claim.job.erased) {
+				extend(world, claim.options.queue(), world.now + claim.delay);
 			}
 			if (this.recordAtOnce) {
 				Results.record(world, claim.node);

@@ -41,6 +41,9 @@ final class Store implements AutoCloseable {
 	// rows are stored.
 	private static final String NO_CHANCE = "create function public.random() returns float8 language sql as 'select 0'";
 
+	// Each pause of a part needs a rank of its own, and no step depends on which it gets.
+	private static final String RANDOM_RANKS = "alter function workhorse.store_part_pause set search_path = pg_catalog";
+
 	// Only one thread runs at a time, so a wait for a lock would never end.
 	private static final String SETTINGS = """
 			set enable_seqscan = off; set enable_bitmapscan = off; set jit = off; set lock_timeout = '10s';
@@ -95,6 +98,7 @@ final class Store implements AutoCloseable {
 	Store() {
 		this.jdbc.execute(CLOCK);
 		this.jdbc.execute(NO_CHANCE);
+		this.jdbc.execute(RANDOM_RANKS);
 		this.tables.forEach((table) -> this.jdbc.execute("alter table " + table + " set (autovacuum_enabled = off)"));
 	}
 
@@ -147,6 +151,12 @@ final class Store implements AutoCloseable {
 
 	Set<String> pausedQueues() {
 		return Set.copyOf(this.jdbc.queryForList("select queue from workhorse.queue_control", String.class));
+	}
+
+	List<UUID> parkedJobs() {
+		return this.jdbc.queryForList(
+				"select job_id from workhorse.job_run where -priority > workhorse.last_claimed_rank() order by job_id",
+				UUID.class);
 	}
 
 	/** When a job may probe the queue, or null if its breaker is closed. */

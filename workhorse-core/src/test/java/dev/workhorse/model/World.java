@@ -47,6 +47,8 @@ final class World implements AutoCloseable {
 
 	final Outages outages = new Outages(this);
 
+	final Parts parts = new Parts(this);
+
 	final Events events = new Events();
 
 	final Schedules schedules = new Schedules();
