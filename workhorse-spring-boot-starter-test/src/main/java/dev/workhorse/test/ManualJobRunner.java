@@ -2,6 +2,7 @@ package dev.workhorse.test;
 
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -11,6 +12,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobDetails;
+import dev.workhorse.operations.PartPause;
 import dev.workhorse.operations.QueuePause;
 import dev.workhorse.runtime.JobRun;
 import dev.workhorse.runtime.Workhorse;
@@ -162,6 +164,15 @@ final class ManualJobRunner {
 				return new IllegalStateException(
 						"Job %s cannot run: queue '%s' is paused by %s (%s); call advance(duration), or resume the queue"
 							.formatted(jobId, job.queue(), pause.by(), pause.reason()));
+			}
+		}
+		List<UUID> covering = this.stores.current().partPausesOf(jobId);
+		for (PartPause pause : this.workhorse.jobs().partPauses().list()) {
+			if (covering.contains(pause.id())) {
+				return new IllegalStateException(
+						"Job %s cannot run: %s is paused by %s (%s); %sresume it with partPauses().resume(part, audit)"
+							.formatted(jobId, pause.part(), pause.by(), pause.reason(),
+									(pause.until() != null) ? "call advance(duration), or " : ""));
 			}
 		}
 		boolean handled = this.workhorse.workerStatus().types().contains(job.type());
