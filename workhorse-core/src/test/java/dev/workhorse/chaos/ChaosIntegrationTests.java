@@ -36,7 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@code -Dworkhorse.chaos.duration=10m} makes it long, and {@link TestSeed} decides the
  * order of the faults.
  * <p>
- * It leaves out JPA, Spring Boot, several stores, pauses, purges, deadlines,
+ * It leaves out JPA, Spring Boot, several stores, operators' pauses of queues, purges, deadlines,
  * {@code awaitEvent}, {@code followUp}, declared schedules and upgrades.
  */
 @Tag(Kind.PROCESS)
@@ -91,6 +91,7 @@ class ChaosIntegrationTests {
 				callers.startSteady(BurstTraffic.class, Duration.ofMillis(300), steady, seed);
 				callers.startSteady(CopyTraffic.class, Duration.ofMillis(400), steady, seed);
 				callers.startSteady(WhileUnfinishedTraffic.class, Duration.ofMillis(400), steady, seed);
+				callers.startSteady(PausedTraffic.class, Duration.ofMillis(400), steady, seed);
 				// races need no faults, but many requests
 				Polling.await("many requests").until(() -> callers.requests().count() > REQUESTS);
 				// under an old snapshot, no request claims its job

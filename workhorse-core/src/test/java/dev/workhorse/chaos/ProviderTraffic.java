@@ -12,7 +12,7 @@ import dev.workhorse.testsupport.TestSeed;
 
 /**
  * Jobs whose provider is down for two seconds of every eleven. Their handlers then fail,
- * postpone or pause the queue, and nobody resumes it.
+ * postpone, or pause their queue, type or key, and nobody resumes that.
  */
 final class ProviderTraffic implements Traffic {
 
@@ -37,9 +37,11 @@ final class ProviderTraffic implements Traffic {
 	public List<HandlerDefinition> handlers(Node node) {
 		return List.of(node.handler(KIND, (work, job) -> {
 			if (node.nature() == Nature.WILD && Instant.now().getEpochSecond() % 11 < 2) {
-				throw switch (TestSeed.shared().nextInt(4)) {
+				throw switch (TestSeed.shared().nextInt(8)) {
 					case 0 -> RetryLaterException.withoutAttempt("429", RETRY_AFTER);
 					case 1 -> RetryLaterException.pausingQueue("503", RETRY_AFTER);
+					case 2 -> RetryLaterException.pausingType("503", RETRY_AFTER);
+					case 3 -> RetryLaterException.pausingKey("429", RETRY_AFTER);
 					default -> new IllegalStateException("bad luck");
 				};
 			}
@@ -49,8 +51,8 @@ final class ProviderTraffic implements Traffic {
 
 	@Override
 	public void call(Caller caller) {
-		caller.ask(KIND, Caller.fresh(KIND), (work) -> Answer
-			.of(caller.queue().enqueueWithResult(KIND, work, EnqueueOptions.defaults().queue(KIND))));
+		EnqueueOptions options = EnqueueOptions.defaults().queue(KIND).concurrencyKey("account-" + caller.random().nextInt(3));
+		caller.ask(KIND, Caller.fresh(KIND), (work) -> Answer.of(caller.queue().enqueueWithResult(KIND, work, options)));
 	}
 
 	@Override
