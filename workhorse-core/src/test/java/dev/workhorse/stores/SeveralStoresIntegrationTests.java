@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -40,7 +41,9 @@ import dev.workhorse.operations.JobCatalog;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobHistory;
 import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.PartPauses;
 import dev.workhorse.operations.QueueLimits;
+import dev.workhorse.operations.QueuePart;
 import dev.workhorse.operations.SearchStep;
 import dev.workhorse.operations.WorkerNode;
 import dev.workhorse.recurring.Recurrence;
@@ -68,6 +71,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class SeveralStoresIntegrationTests {
 
 	private static final Duration MINUTE = Duration.ofMinutes(1);
+
+	private static final Audit ADA = new Audit("ada", "incident");
 
 	@RegisterExtension
 	private static final CoreDatabase first = CoreDatabase.unused();
@@ -156,6 +161,20 @@ class SeveralStoresIntegrationTests {
 		node.inStore("c", () -> node.run(node.queue().enqueue(this.type, "x")));
 		assertThat(List.of("a", "b", "c")).map((store) -> node.inStore(store, () -> catalog.count(search).all().jobs()))
 			.containsExactly(0L, 0L, 1L);
+	}
+
+	@Test
+	void pausesThatAreKeptInAFieldFollowTheCurrentStore() {
+		Workhorse node = start(this.tenants.builder().manual().handler(this.handler));
+		PartPauses pauses = node.jobs().partPauses();
+		QueuePart part = QueuePart.ofType("default", this.type);
+		node.inStore("c", () -> pauses.pause(part, ADA));
+		List.of("a", "b", "c").forEach((store) -> node.inStore(store, () -> node.run(enqueue(node, store))));
+		assertThat(this.ran).containsExactly("job in a", "job in b");
+		assertThat(List.of("a", "b", "c")).filteredOn((store) -> node.inStore(store, () -> pauses.resume(part, ADA)))
+			.containsExactly("c");
+		assertThat(node.inStore("c", node::runNext)).isPresent();
+		assertThatExceptionOfType(JobStoreException.class).isThrownBy(pauses::list);
 	}
 
 	@Test
@@ -500,12 +519,48 @@ class SeveralStoresIntegrationTests {
 		awaitRunBeforeTheIdlePoll(loops, "later in c");
 	}
 
+	@Test
+	void idleStoreLearnsOfAResumeFromAnotherNode() {
+		Workhorse worker = startThatPollsEveryMinute();
+		Workhorse web = start(this.tenants.builder().workerEnabled(false));
+		QueuePart part = QueuePart.ofType("default", this.type);
+		web.inStore("c", () -> web.jobs().partPauses().pause(part, ADA));
+		enqueueAndAwaitParking(worker);
+		rest(worker, "c");
+		web.inStore("c", () -> web.jobs().partPauses().resume(part, ADA));
+		awaitRuns("job in c");
+	}
+
+	@Test
+	void idleStoreWakesAtTheEndOfAPause() {
+		Workhorse worker = startThatPollsEveryMinute();
+		Duration length = Duration.ofMinutes(15);
+		worker.inStore("c", () -> worker.jobs().partPauses()
+			.pause(QueuePart.ofType("default", this.type), Instant.now().plus(length), ADA));
+		enqueueAndAwaitParking(worker);
+		Loops loops = rest(worker, "c", Duration.ofMinutes(5), length);
+		// as if the time had passed in the database, too
+		first.jdbc().update("update c.part_pause set until = c.clock()");
+		loops.advance(length);
+		awaitRuns("job in c");
+	}
+
+	private void enqueueAndAwaitParking(Workhorse worker) {
+		UUID job = enqueue(worker, "c");
+		Polling.await("the job to be parked").until(() -> first.jdbc()
+			.queryForObject("select -priority > c.last_claimed_rank() from c.job_run where job_id = ?", Boolean.class, job));
+	}
+
 	private Workhorse startThatPollsEveryMinute() {
 		return start(this.tenants.builder().handler(this.handler).pollInterval(MINUTE).lease(Duration.ofHours(1)));
 	}
 
 	/** Move the clock until a store puts off its next poll for half an hour. */
 	private static Loops rest(Workhorse node, String store) {
+		return rest(node, store, Duration.ofMinutes(20), Duration.ofMinutes(30));
+	}
+
+	private static Loops rest(Workhorse node, String store, Duration minWait, Duration maxWait) {
 		// Only a jump of the clock lets a store rest before its node listens.
 		Polling.await("the node to listen").until(() -> node.workerStatus(store).listening());
 		Loops loops = node.inStore(store, () -> Loops.of(node));
@@ -514,7 +569,7 @@ class SeveralStoresIntegrationTests {
 			loops.poll();
 			Duration wait = Polling.await("the round to end")
 				.until(() -> untilPoll(loops), (left) -> !left.isNegative());
-			assertThat(wait).isBetween(Duration.ofMinutes(20), Duration.ofMinutes(30));
+			assertThat(wait).isBetween(minWait, maxWait);
 		});
 		return loops;
 	}

@@ -26,6 +26,10 @@ import org.junit.platform.suite.api.Suite;
 		name = "releaseGivesThePoolItsConnectionsBack")
 @SelectMethod(typeName = "dev.workhorse.internal.operations.attention.IntendedWaitsIntegrationTests",
 		name = "backlogOfAKeyIsLateOnlyIfItGrows")
+@SelectMethod(typeName = "dev.workhorse.internal.worker.pause.PartPausesIntegrationTests",
+		name = "pausedTypeWaitsWhileOthersGoOnAndKeepsItsOrder")
+@SelectMethod(typeName = "dev.workhorse.internal.worker.pause.PartPausesIntegrationTests",
+		name = "handlerPausesItsKeyWithoutUsingAnAttempt")
 class ContractTests {
 
 }
