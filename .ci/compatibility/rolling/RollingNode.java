@@ -1,5 +1,6 @@
 package dev.workhorse.released;
 
+import java.lang.reflect.InvocationTargetException;
 import java.time.Duration;
 import java.util.List;
 
@@ -8,7 +9,10 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
+import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.handler.Subscription;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Workhorse;
 
@@ -43,6 +47,8 @@ public final class RollingNode {
 			.workOn("rated", 2)
 			.limitRate("rated", 5, Duration.ofSeconds(1))
 			.handler(HandlerDefinition.of("work", Work.class, (work, job) -> execute(work)))
+			.handler(HandlerDefinition.of("held", Work.class, (work, job) -> execute(work)))
+			.handler(HandlerDefinition.of("pausing", Work.class, this::pauseOnce))
 			.handler(HandlerDefinition.of("steps", Work.class, this::takeSteps))
 			.handler(HandlerDefinition.of("subscriber", Integer.class, (number, job) -> null)
 				.subscribedTo(Subscription.to("from-sql")))
@@ -69,6 +75,7 @@ public final class RollingNode {
 		this.jdbc.update("insert into node (name) values (?)", this.name);
 		for (int round = 1; is("sending"); round++) {
 			send(round);
+			pauseIfAsked();
 			int first = this.jdbc.update("insert into round values (?, ?) on conflict do nothing", round, this.name);
 			// A node that is behind catches up. The others take turns at being first.
 			if (first == 1) {
@@ -91,6 +98,50 @@ public final class RollingNode {
 		this.workhorse.recurringJobs().put("delayed", "work", new Work("delayed", "", 0), (Recurrence) recurrence);
 	}
 
+	/**
+	 * Pause a type if the script asks for it. The release lacks these calls.
+	 */
+	private void pauseIfAsked() throws ReflectiveOperationException {
+		if (is("pausing")) {
+			this.jdbc.update("update node set pausing = false, answer = ? where name = ?", pauseAndEnqueue(), this.name);
+		}
+	}
+
+	private String pauseAndEnqueue() throws ReflectiveOperationException {
+		Object pauses = Jobs.class.getMethod("partPauses").invoke(this.workhorse.jobs());
+		Class<?> partType = Class.forName("dev.workhorse.operations.QueuePart");
+		for (String queue : List.of("default", "ordered")) {
+			Object part = partType.getMethod("ofType", String.class, String.class).invoke(null, queue, "held");
+			try {
+				Class.forName("dev.workhorse.operations.PartPauses")
+					.getMethod("pause", partType, Audit.class)
+					.invoke(pauses, part, new Audit("ada", "rolling upgrade"));
+			}
+			catch (InvocationTargetException ex) {
+				String error = ex.getCause().toString();
+				return (error.contains("has an older release")) ? "refused" : error;
+			}
+			for (int round = 1; round <= 5; round++) {
+				this.workhorse.queue()
+					.enqueue("held", new Work("held-" + queue, "held", round),
+							EnqueueOptions.withoutKey().queue(queue).concurrencyKey("held"));
+			}
+		}
+		return "paused";
+	}
+
+	/**
+	 * The first run on a new node asks to pause its type.
+	 */
+	private Object pauseOnce(Work work, JobContext job) throws ReflectiveOperationException {
+		if (this.name.startsWith("new") && this.jdbc
+			.update("insert into postponement (job_id) values (?) on conflict do nothing", job.jobId()) == 1) {
+			throw (RetryLaterException) RetryLaterException.class.getMethod("pausingType", String.class, Duration.class)
+				.invoke(null, "503", Duration.ofSeconds(10));
+		}
+		return null;
+	}
+
 	private boolean is(String flag) {
 		return this.jdbc.queryForObject("select " + flag + " from node where name = ?", Boolean.class, this.name);
 	}
@@ -103,6 +154,9 @@ public final class RollingNode {
 		}
 		Work steps = new Work("steps", key, round);
 		this.workhorse.queue().enqueue("steps", steps, EnqueueOptions.idempotencyKey("steps" + round));
+		if (is("answer is not distinct from 'refused' and not exists (select from postponement)")) {
+			this.workhorse.queue().enqueue("pausing", steps, EnqueueOptions.idempotencyKey("pausing" + round));
+		}
 		Work latest = new Work("latest", this.name, round);
 		this.workhorse.conductor().invoke("work", latest, InvokeOptions.latest(this.name));
 		this.jdbc.update("update node set last_round = ? where name = ?", round, this.name);

@@ -4,7 +4,9 @@ create table node (
   sending boolean not null default true,
   sent boolean not null default false,
   working boolean not null default true,
-  last_round integer
+  last_round integer,
+  pausing boolean not null default false,
+  answer text
 );
 
 create table round (
@@ -21,3 +23,6 @@ create table execution (
   started_at timestamptz not null default clock_timestamp(),
   ended_at timestamptz
 );
+
+-- The jobs whose handlers have asked to pause their type.
+create table postponement (job_id uuid primary key);

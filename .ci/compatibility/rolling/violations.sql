@@ -6,6 +6,13 @@ left join execution using (round, kind)
 group by kind, round
 having count(id) <> 1;
 
+select format('%s of round %s ran %s times', kind, round, count(id))
+from generate_series(1, 5) as round
+cross join unnest(array['held-default', 'held-ordered']) as kind
+left join execution using (round, kind)
+group by kind, round
+having count(id) <> 1;
+
 select format('job %s ended as %s in attempt %s: %s', job_id, state, attempt, error ->> 'message')
 from workhorse.job_outcome
 where state <> 'succeeded' or attempt > 1;
@@ -17,7 +24,7 @@ window keyed as (partition by kind, key order by started_at);
 
 select format('%s %s ran round %s on %s after round %s', kind, key, round, node, previous_round)
 from successive
-where kind in ('ordered', 'latest') and round <= previous_round;
+where kind in ('ordered', 'latest', 'held-ordered') and round <= previous_round;
 
 select format('%s %s began round %s on %s during round %s', kind, key, round, node, previous_round)
 from successive
@@ -53,7 +60,7 @@ where starts > 55;
 -- A run proves nothing unless the versions have shared the work.
 select format('only one version ran %s after the upgrade', kind)
 from execution
-where kind <> 'delayed' and started_at >= (select min(started_at) from execution where node like 'new%')
+where kind <> 'delayed' and kind not like 'held-%' and started_at >= (select min(started_at) from execution where node like 'new%')
 group by kind
 having count(distinct left(node, 3)) < 2;
 
