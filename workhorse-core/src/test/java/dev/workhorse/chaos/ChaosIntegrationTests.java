@@ -36,8 +36,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@code -Dworkhorse.chaos.duration=10m} makes it long, and {@link TestSeed} decides the
  * order of the faults.
  * <p>
- * It leaves out JPA, Spring Boot, several stores, operators' pauses of queues, purges, deadlines,
- * {@code awaitEvent}, {@code followUp}, declared schedules and upgrades.
+ * It leaves out JPA, Spring Boot, several stores, operators' pauses of queues, purges,
+ * deadlines, {@code awaitEvent}, {@code followUp}, declared schedules and upgrades.
  */
 @Tag(Kind.PROCESS)
 class ChaosIntegrationTests {

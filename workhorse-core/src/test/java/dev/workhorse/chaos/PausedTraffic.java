@@ -123,8 +123,8 @@ final class PausedTraffic implements Traffic {
 
 	@Override
 	public Map<String, Integer> situations(JdbcTemplate jdbc, Requests requests) {
-		return Map.of("job that has waited for a pause", jdbc
-			.queryForObject(CLAIMS + "select count(*) from claimed where created_at < paused_until", Integer.class, KIND));
+		return Map.of("job that has waited for a pause", jdbc.queryForObject(
+				CLAIMS + "select count(*) from claimed where created_at < paused_until", Integer.class, KIND));
 	}
 
 	@Override

@@ -51,8 +51,11 @@ final class ProviderTraffic implements Traffic {
 
 	@Override
 	public void call(Caller caller) {
-		EnqueueOptions options = EnqueueOptions.defaults().queue(KIND).concurrencyKey("account-" + caller.random().nextInt(3));
-		caller.ask(KIND, Caller.fresh(KIND), (work) -> Answer.of(caller.queue().enqueueWithResult(KIND, work, options)));
+		EnqueueOptions options = EnqueueOptions.defaults()
+			.queue(KIND)
+			.concurrencyKey("account-" + caller.random().nextInt(3));
+		caller.ask(KIND, Caller.fresh(KIND),
+				(work) -> Answer.of(caller.queue().enqueueWithResult(KIND, work, options)));
 	}
 
 	@Override

@@ -63,7 +63,8 @@ final class DirectStarts {
 			List<Job> due = world.jobs((job) -> job.state == Job.State.PENDING && job.options.queue().equals(queue)
 					&& (job.dueAt <= world.now || job.mayRunEarly || job.wait != null));
 			long ready = due.stream()
-				.filter((job) -> job.promoted && !job.isHeld() && !world.limits.mayHoldBack(job) && !world.parts.mayHold(job))
+				.filter((job) -> job.promoted && !job.isHeld() && !world.limits.mayHoldBack(job)
+						&& !world.parts.mayHold(job))
 				.count();
 			SteppedWorker.Loan loan = send(world, node);
 			Violation.require(mayBorrow || !loan.lent(), "Only a job that may start at once borrows a slot", this);

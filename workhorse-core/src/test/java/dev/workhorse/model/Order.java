@@ -28,7 +28,8 @@ final class Order {
 		boolean roundRobin = world.queues.get(queue).isRoundRobin();
 		for (Job left : world
 			.jobs((job) -> job.state == Job.State.PENDING && job.promoted && job.options.queue().equals(queue))) {
-			if (left.isHeld() || world.parts.mayHold(left) || mayWaitForGroup(world, left) || world.limits.mayHoldBack(left)) {
+			if (left.isHeld() || world.parts.mayHold(left) || mayWaitForGroup(world, left)
+					|| world.limits.mayHoldBack(left)) {
 				continue;
 			}
 			Violation.require(!claims.isEmpty() || world.limits.mayBeFull(queue),

@@ -30,10 +30,8 @@ final class Parts {
 	}
 
 	static List<Move> moves() {
-		return List.of(Move.sometimes(3, Parts::pause),
-				Move.sometimes(3,
-						(draw) -> new Postpone(draw.handler((claim) -> true), draw.upTo(3) - 1, draw.oneIn(2),
-								!draw.oneIn(5))),
+		return List.of(Move.sometimes(3, Parts::pause), Move.sometimes(3,
+				(draw) -> new Postpone(draw.handler((claim) -> true), draw.upTo(3) - 1, draw.oneIn(2), !draw.oneIn(5))),
 				Move.always(6, (draw) -> new Resume(draw.pausedPart(), !draw.oneIn(3))));
 	}
 
@@ -96,8 +94,7 @@ final class Parts {
 
 	void onParking(String queue) {
 		QueueKind kind = this.world.queues.get(queue);
-		String name = (kind.ordered()) ? "an ordered queue"
-				: (kind.hasLimits()) ? "a limited queue" : "a plain queue";
+		String name = (kind.ordered()) ? "an ordered queue" : (kind.hasLimits()) ? "a limited queue" : "a plain queue";
 		this.world.reached("job parked in " + name);
 	}
 

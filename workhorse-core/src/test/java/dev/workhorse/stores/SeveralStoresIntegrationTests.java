@@ -535,8 +535,10 @@ class SeveralStoresIntegrationTests {
 	void idleStoreWakesAtTheEndOfAPause() {
 		Workhorse worker = startThatPollsEveryMinute();
 		Duration length = Duration.ofMinutes(15);
-		worker.inStore("c", () -> worker.jobs().partPauses()
-			.pause(QueuePart.ofType("default", this.type), Instant.now().plus(length), ADA));
+		worker.inStore("c",
+				() -> worker.jobs()
+					.partPauses()
+					.pause(QueuePart.ofType("default", this.type), Instant.now().plus(length), ADA));
 		enqueueAndAwaitParking(worker);
 		Loops loops = rest(worker, "c", Duration.ofMinutes(5), length);
 		// as if the time had passed in the database, too
@@ -547,8 +549,10 @@ class SeveralStoresIntegrationTests {
 
 	private void enqueueAndAwaitParking(Workhorse worker) {
 		UUID job = enqueue(worker, "c");
-		Polling.await("the job to be parked").until(() -> first.jdbc()
-			.queryForObject("select -priority > c.last_claimed_rank() from c.job_run where job_id = ?", Boolean.class, job));
+		Polling.await("the job to be parked")
+			.until(() -> first.jdbc()
+				.queryForObject("select -priority > c.last_claimed_rank() from c.job_run where job_id = ?",
+						Boolean.class, job));
 	}
 
 	private Workhorse startThatPollsEveryMinute() {

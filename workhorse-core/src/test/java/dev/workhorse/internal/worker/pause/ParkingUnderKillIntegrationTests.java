@@ -157,7 +157,11 @@ class ParkingUnderKillIntegrationTests {
 	}
 
 	private static List<String> runs(ChildJvm worker) {
-		return worker.lines().stream().filter((line) -> line.startsWith("ran ")).map((line) -> line.substring(4)).toList();
+		return worker.lines()
+			.stream()
+			.filter((line) -> line.startsWith("ran "))
+			.map((line) -> line.substring(4))
+			.toList();
 	}
 
 	private static List<String> ofKey(List<String> payloads, int key) {
