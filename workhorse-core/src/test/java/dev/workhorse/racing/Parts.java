@@ -47,6 +47,9 @@ final class Parts implements Feature {
 
 	private final Set<UUID> postponed = ConcurrentHashMap.newKeySet();
 
+	/** About when the latest pause that a handler has asked for ends. */
+	private volatile Instant askedUntil = Instant.MIN;
+
 	@Override
 	public void configure(WorkhorseBuilder node, Round round) {
 		HandlerDefinition handler = Handlers.handler(round, TYPE, this::call);
@@ -55,6 +58,7 @@ final class Parts implements Feature {
 
 	private void call(Work work, JobContext job) {
 		if (work.number() % 3 == 0 && this.postponed.add(job.jobId())) {
+			this.askedUntil = Instant.now().plus(LENGTH);
 			throw (work.number() % 2 == 0) ? RetryLaterException.pausingKey("429", LENGTH)
 					: RetryLaterException.pausingType("503", LENGTH);
 		}
@@ -64,6 +68,13 @@ final class Parts implements Feature {
 	public List<Move> moves() {
 		return List.of(new Move(PAUSE, 1, this::pause), new Move(PAUSE_UNTIL, 1, this::pauseUntil),
 				new Move(RESUME, 2, this::resumeAny), new Move(ENQUEUE, 1, Parts::enqueue));
+	}
+
+	@Override
+	public void beforeMove(Caller caller) {
+		if (Instant.now().isBefore(this.askedUntil)) {
+			list(caller);
+		}
 	}
 
 	private static QueuePart draw(Caller caller) {
