@@ -122,8 +122,8 @@ class TimedPauseIntegrationTests {
 		});
 		enqueue(1);
 		enqueue(2);
-		Nodes.runDue(
-				this.nodes.start((node) -> node.manual().handler((transactional) ? batch.inTransaction() : batch)));
+		Nodes
+			.runDue(this.nodes.start((node) -> node.manual().handler((transactional) ? batch.inTransaction() : batch)));
 		assertThat(pause()).map(QueuePause::until).contains(in(MINUTE));
 	}
 
