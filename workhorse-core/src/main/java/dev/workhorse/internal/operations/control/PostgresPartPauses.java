@@ -101,6 +101,9 @@ public final class PostgresPartPauses implements PartPauses {
 
 	private static List<String> warnings(Attempted attempted, QueuePart part) {
 		List<String> warnings = new ArrayList<>();
+		if (attempted.longerPauseBy() != null) {
+			warnings.add(shortenedWarning(part, attempted.longerPauseBy()));
+		}
 		if (!attempted.isHandled()) {
 			warnings.add(unhandledWarning(part));
 		}
@@ -111,8 +114,15 @@ public final class PostgresPartPauses implements PartPauses {
 		return List.copyOf(warnings);
 	}
 
+	private static String shortenedWarning(QueuePart part, String by) {
+		return "This replaces a longer pause of %s by %s. Pause again without an end if its jobs must wait longer."
+			.formatted(part, PrintableText.of(by));
+	}
+
 	private static String unhandledWarning(QueuePart part) {
-		return "No live node runs jobs of %s. Check the spelling; the pause also covers future jobs.".formatted(part);
+		String jobs = (part.type() != null) ? "type '" + PrintableText.of(part.type()) + "' in " : "";
+		return "No live node runs jobs of %squeue '%s'. Check the spelling; the pause also covers future jobs."
+			.formatted(jobs, PrintableText.of(part.queue()));
 	}
 
 	@Override
@@ -144,12 +154,13 @@ public final class PostgresPartPauses implements PartPauses {
 	/**
 	 * The row of {@code pause-part.sql}.
 	 */
-	private record Attempted(Instant at, String outcome, @Nullable String olderNode, boolean isServed,
-			boolean isHandled, boolean keyHasJobs) {
+	private record Attempted(Instant at, String outcome, @Nullable String olderNode, @Nullable String longerPauseBy,
+			boolean isServed, boolean isHandled, boolean keyHasJobs) {
 
 		static Attempted read(ResultSet row, int index) throws SQLException {
 			return new Attempted(SqlValues.instant(row, "at"), row.getString("outcome"), row.getString("older_node"),
-					row.getBoolean("served"), row.getBoolean("handled"), row.getBoolean("key_has_jobs"));
+					row.getString("longer_pause_by"), row.getBoolean("served"), row.getBoolean("handled"),
+					row.getBoolean("key_has_jobs"));
 		}
 
 	}

@@ -12,6 +12,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A row of {@code list-part-pauses.sql}.
+ *
+ * @param id names the pause without its key
+ * @param part the paused jobs
+ * @param source an operator or a handler
+ * @param pausedAt since when the part has been paused
+ * @param by who set the end
+ * @param reason why
+ * @param until when the pause ends, if it does
+ * @param waitingJobs how many due jobs it covers
+ * @param isCapped whether counting stopped early
  */
 record StoredPartPause(UUID id, QueuePart part, String source, Instant pausedAt, String by, String reason,
 		@Nullable Instant until, long waitingJobs, boolean isCapped) implements PartPause {

@@ -189,7 +189,7 @@ class ParkingIntegrationTests {
 		node.runNext();
 		assertThat(jobs).allMatch((job) -> this.nodes.job(job).state() == JobState.SCHEDULED);
 		assertThat(pausedParts()).containsExactly(this.harmful);
-		assertThat(counter.sql()).filteredOn((sql) -> sql.contains("store_part_pause")).hasSize(1);
+		assertThat(counter.sql()).filteredOn((sql) -> sql.contains("store_handler_pause")).hasSize(1);
 	}
 
 	@Test

@@ -1,6 +1,7 @@
 package dev.workhorse.internal.worker.pause;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +17,7 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.PartPause;
 import dev.workhorse.operations.PartPauses;
 import dev.workhorse.operations.QueuePart;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -237,6 +239,46 @@ class PartPausesIntegrationTests extends AbstractStoreTests {
 		runDue();
 		assertThat(this.pauses.list()).extracting(PartPause::source, PartPause::until)
 			.containsExactly(tuple("operator", null));
+	}
+
+	@Test
+	void handlerDoesNotWaitForATransactionThatPausesItsKey() {
+		UUID job = send("limited", "key", "acme");
+		database.transaction().executeWithoutResult((status) -> {
+			this.pauses.pause(ACME, ADA);
+			CompletableFuture<Void> running = CompletableFuture.runAsync(this::runDue);
+			Polling.await("the handler's end").until(running::isDone);
+			running.join();
+		});
+		assertThat(state(job)).isEqualTo(JobState.SCHEDULED);
+		assertThat(this.pauses.list()).extracting(PartPause::source).containsExactly("operator");
+	}
+
+	@Test
+	void jobThatPausedItsKeyKeepsItsDelayAfterTheResumeUntilItIsRunNow() {
+		UUID job = send("limited", "key", "acme");
+		runDue();
+		this.pauses.resume(ACME, ADA);
+		repairAndRun();
+		assertThat(this.effects).isEmpty();
+		this.jobs.runNow(job, ADA);
+		runDue();
+		assertThat(this.effects).containsExactly("key");
+	}
+
+	@Test
+	void shorterPauseWarnsAndPausingAgainRestoresTheLongerOne() {
+		addNode("new", "work", "parks_jobs = true");
+		Instant soon = database.clock().now().plus(HOUR);
+		this.pauses.pause(WORK, ADA);
+		assertThat(this.pauses.pause(WORK, soon, ADA).warnings()).singleElement()
+			.asString()
+			.contains("replaces a longer pause", "by ada", "Pause again without an end");
+		assertThat(this.pauses.pause(WORK, soon, ADA).warnings()).isEmpty();
+		assertThat(this.pauses.pause(WORK, ADA).warnings()).isEmpty();
+		send("work", "waits", null);
+		advanceAndRun(DAY);
+		assertThat(this.effects).isEmpty();
 	}
 
 	@Test

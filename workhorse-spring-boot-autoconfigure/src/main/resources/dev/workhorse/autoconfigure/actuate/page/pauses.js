@@ -47,9 +47,11 @@ function Resume({ label, pauses }) {
     return outcomes.includes('resumed') ? `Resumed ${name} in ${where}.` : 'There was nothing to do.';
   }
 
+  const delayed = pauses.some(({ source }) => source === 'handler')
+    && ' The job that asked for this pause keeps its delay, unless you choose Run now on it.';
   return html`
     <${Act} label=${label} title=${`Resume ${name} in ${where}?`} confirm="Resume" run=${run}
-      text=${html`${concurrencyKey != null && html`The key is <${ConcurrencyKey} value=${concurrencyKey} />. `}Its jobs start again, unless another pause covers them.`} />`;
+      text=${html`${concurrencyKey != null && html`The key is <${ConcurrencyKey} value=${concurrencyKey} />. `}Its jobs start again, unless another pause covers them.${delayed}`} />`;
 }
 
 /**
