@@ -1,8 +1,9 @@
 package dev.workhorse.benchmarks;
 
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
@@ -13,21 +14,20 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Measures the database's CPU time for a request whose key comes back after its job has
- * succeeded, against a new idempotency key on the same kind of connection.
+ * succeeded. Each sample is compared with new idempotency keys that are sent next to it,
+ * because the speed of a machine changes within seconds.
  */
 final class ReturningKeys {
 
 	private static final int STORED_JOBS = 50_000;
 
-	private static final int WARM_REQUESTS = 300;
+	private static final int SAMPLES_PER_ROUND = 3;
 
-	/** After this many requests, the driver and the server have cached their plans. */
-	private static final int WARM_UP_REQUESTS = 15;
+	/** After 15 requests, the driver and the server have cached their plans. */
+	private static final Requests WARM = new Requests(15, 100);
 
-	private static final int YOUNG_CONNECTIONS = 5;
-
-	/** The first request of a connection loads the catalog, and is not counted. */
-	private static final int YOUNG_REQUESTS = 9;
+	/** The first request of a connection loads the catalog. */
+	private static final Requests YOUNG = new Requests(1, 9);
 
 	/** Ends all jobs as a worker would, and moves their windows into the past. */
 	private static final String END_JOBS = """
@@ -41,8 +41,8 @@ final class ReturningKeys {
 			""";
 
 	private static final String HEADER = """
-			| request | warm: database CPU, µs | ratio | on a node that has not seen the key | young: CPU, µs | ratio | on a node that has not seen the key |
-			|---|--:|---|---|--:|---|---|
+			| key that comes back | connection | database CPU, µs | ratio | on a node that has not seen the key |
+			|---|---|--:|---|---|
 			""";
 
 	private final BenchmarkDatabase database;
@@ -63,90 +63,66 @@ final class ReturningKeys {
 		this.database.truncate();
 		this.database.fill(this.arguments.jobs(STORED_JOBS), "ready");
 		this.database.jdbc().update(END_JOBS);
-		int youngConnections = (int) Math.ceil(YOUNG_CONNECTIONS * this.arguments.scale());
-		int warmRequests = (int) Math.ceil(WARM_REQUESTS * this.arguments.scale());
-		List<Row> rows = new ArrayList<>();
-		for (KeyedCall call : KeyedCall.values()) {
-			rows.add(new Row(call, new Series(), new Series()));
-		}
-		for (int round = 0; round < this.arguments.rounds(); round++) {
-			this.database.jdbc().execute("vacuum (analyze)");
-			for (Row row : rows) {
-				measure(row.call(), row.warm(), 1, WARM_UP_REQUESTS, warmRequests);
-				measure(row.call(), row.young(), youngConnections, 1, YOUNG_REQUESTS);
-			}
-		}
-		StringBuilder table = new StringBuilder(HEADER);
-		rows.forEach((row) -> table.append(row.against(rows.get(0))));
-		return table.toString();
+		this.database.settle();
+		return HEADER + rows(WARM, "warm") + rows(YOUNG, "young");
 	}
 
-	private void measure(KeyedCall call, Series series, int connections, int uncounted, int counted) {
-		Duration seen = Duration.ZERO;
-		Duration unseen = Duration.ZERO;
-		for (int i = 0; i < connections; i++) {
-			Workhorse node = newNode();
-			seen = seen.plus(time(call, node, keysFor(call, node, uncounted + counted), uncounted));
-			if (call != KeyedCall.IDEMPOTENCY) {
-				unseen = unseen.plus(time(call, newNode(), keysFor(call, node, uncounted + counted), uncounted));
+	private String rows(Requests requests, String title) {
+		Map<KeyedCall, Samples> samples = new EnumMap<>(KeyedCall.class);
+		double times = Math.ceil(this.arguments.rounds() * SAMPLES_PER_ROUND * this.arguments.scale());
+		for (int time = 0; time < times; time++) {
+			for (KeyedCall call : KeyedCall.values()) {
+				if (call != KeyedCall.IDEMPOTENCY) {
+					addSample(call, requests, samples.computeIfAbsent(call, (none) -> new Samples()));
+				}
 			}
 		}
-		series.seen().add(seen.toNanos() / 1e3 / connections / counted);
-		series.unseen().add(unseen.toNanos() / 1e3 / connections / counted);
+		StringBuilder rows = new StringBuilder();
+		samples.forEach((call, of) -> rows.append("| %s | %s | %s | %s | %s |%n".formatted(call.title(), title,
+				of.seen().spread(), of.seen().against(of.newKey()).ratio(), of.unseen().against(of.newKey()).ratio())));
+		return rows.toString();
+	}
+
+	private void addSample(KeyedCall call, Requests requests, Samples samples) {
+		Workhorse node = newNode();
+		List<Long> seen = newKeys(requests);
+		List<Long> unseen = newKeys(requests);
+		seen.forEach((key) -> call.send(node, key));
+		unseen.forEach((key) -> call.send(node, key));
+		this.database.jdbc().update(END_JOBS);
+		samples.seen().add(micros(call, node, seen, requests));
+		samples.newKey().add(micros(KeyedCall.IDEMPOTENCY, node, newKeys(requests), requests));
+		samples.unseen().add(micros(call, newNode(), unseen, requests));
 	}
 
 	private Workhorse newNode() {
 		return Workhorse.builder(this.connection).build();
 	}
 
-	/**
-	 * Return new keys for the yardstick, and otherwise keys whose jobs the given node has
-	 * accepted and that have succeeded since.
-	 */
-	private List<Long> keysFor(KeyedCall call, Workhorse node, int count) {
-		List<Long> keys = LongStream.range(this.nextKey, this.nextKey + count).boxed().toList();
-		this.nextKey += count;
-		if (call != KeyedCall.IDEMPOTENCY) {
-			keys.forEach((key) -> call.send(node, key));
-			this.database.jdbc().update(END_JOBS);
-		}
-		return keys;
+	private List<Long> newKeys(Requests requests) {
+		long first = this.nextKey;
+		this.nextKey += requests.uncounted() + requests.counted();
+		return LongStream.range(first, this.nextKey).boxed().toList();
 	}
 
 	/**
-	 * Send the requests on a new connection, and return the time of those that count.
+	 * Send the requests on a new connection, and return the time for each that counts.
 	 */
-	private Duration time(KeyedCall call, Workhorse node, List<Long> keys, int uncounted) {
+	private double micros(KeyedCall call, Workhorse node, List<Long> keys, Requests requests) {
 		this.connection.getHikariPoolMXBean().softEvictConnections();
-		keys.subList(0, uncounted).forEach((key) -> call.send(node, key));
+		keys.subList(0, requests.uncounted()).forEach((key) -> call.send(node, key));
 		Supplier<Duration> time = ProcessorTime.ofSessionFromNow(new JdbcTemplate(this.connection));
-		keys.subList(uncounted, keys.size()).forEach((key) -> call.send(node, key));
-		return time.get();
+		keys.subList(requests.uncounted(), keys.size()).forEach((key) -> call.send(node, key));
+		return time.get().toNanos() / 1e3 / requests.counted();
 	}
 
-	/**
-	 * The microseconds for a request on one kind of connection, by whether the node has
-	 * seen the key.
-	 */
-	private record Series(Figures seen, Figures unseen) {
-
-		Series() {
-			this(new Figures(), new Figures());
-		}
-
-		String cellsAgainst(Series newKey) {
-			return (this.equals(newKey)) ? this.seen.spread() + " |  | " : "%s | %s | %s".formatted(this.seen.spread(),
-					this.seen.against(newKey.seen).ratio(), this.unseen.against(newKey.seen).ratio());
-		}
-
+	private record Requests(int uncounted, int counted) {
 	}
 
-	private record Row(KeyedCall call, Series warm, Series young) {
+	private record Samples(Figures newKey, Figures seen, Figures unseen) {
 
-		String against(Row newKey) {
-			return "| %s | %s | %s |%n".formatted(
-					(this.equals(newKey)) ? "new " + this.call.title() : this.call.title(),
-					this.warm.cellsAgainst(newKey.warm), this.young.cellsAgainst(newKey.young));
+		Samples() {
+			this(new Figures(), new Figures(), new Figures());
 		}
 
 	}
