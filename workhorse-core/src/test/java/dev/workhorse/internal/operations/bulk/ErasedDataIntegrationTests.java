@@ -37,6 +37,7 @@ import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.LingeringHandler;
+import dev.workhorse.operations.QueuePart;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
@@ -96,6 +97,8 @@ class ErasedDataIntegrationTests {
 		this.node.start();
 		UUID other = this.node.queue().enqueue("echo", "bob@example.org", EnqueueOptions.defaults().tags("customer:8"));
 		UUID running = seed();
+		QueuePart herKey = QueuePart.ofKey("default", ADDRESS);
+		this.jobs.partPauses().pause(herKey, OFFICER);
 		Set<String> seeded = columnsWithAddress();
 		assertThat(seeded).contains("checkpoint.name", "checkpoint.value", "checkpoint.value_text", "event.audit",
 				"event.key_preview", "event.name", "event.payload", "event.trace_context", "job.child_name",
@@ -112,6 +115,10 @@ class ErasedDataIntegrationTests {
 		assertThat(this.node.recurringJobs().remove("report-" + ADDRESS)).isTrue();
 		assertThat(this.jobs.lingeringHandlers()).extracting(LingeringHandler::jobId, LingeringHandler::cause)
 			.containsExactly(tuple(running, "erased"));
+		// An erasure starts no job, so the pause stays until it is resumed.
+		assertThat(columnsWithAddress()).contains("part_pause.concurrency_key");
+		this.jobs.partPauses().resume(herKey, OFFICER);
+		Polling.await("the pause's removal").until(() -> database.count("part_pause") == 0);
 		// Her key counts for its limits for as long as her handler runs.
 		assertThat(columnsWithAddress()).containsExactly("lingering_handler.concurrency_key");
 		this.mayReturn.countDown();
