@@ -17,6 +17,7 @@ import dev.workhorse.Queue;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.loop.SharedThreads;
+import dev.workhorse.internal.operations.shares.JobShares;
 import dev.workhorse.internal.operations.start.JobStarts;
 import dev.workhorse.internal.release.Release;
 import dev.workhorse.internal.schema.JobSchema;
@@ -47,6 +48,7 @@ public final class Workhorse {
 	static {
 		NodeSetups.register((workhorse) -> ((Workhorse) workhorse).nodeSetups);
 		JobStarts.register((workhorse) -> ((Workhorse) workhorse).stores.current().jobStarts());
+		JobShares.register((workhorse) -> ((Workhorse) workhorse).stores.current().jobShares());
 	}
 
 	private final Stores stores;
