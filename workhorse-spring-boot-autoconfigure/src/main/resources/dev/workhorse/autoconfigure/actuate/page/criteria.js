@@ -1,6 +1,7 @@
 // Names the criteria of a search, for the filter and for the dialog of an action.
 
-import { html } from './preact.js';
+import { html, useEffect, useState } from './preact.js';
+import { get } from './api.js';
 import { many, time } from './format.js';
 import { link } from './route.js';
 
@@ -20,10 +21,25 @@ const FLAGS = {
 
 const TIMES = ['from', 'until', 'activeFrom', 'activeUntil', 'startedBy'];
 
+/**
+ * Shows the key that a job has now. The job is named too, because the key may be masked.
+ * @param {{ jobId: string }} props
+ */
+function KeyOf({ jobId }) {
+  const [key, setKey] = useState(undefined);
+  useEffect(() => {
+    get(`diagnoses/${jobId}`).then(({ concurrencyKey }) => setKey(concurrencyKey), () => { /* The search reports a missing job. */ });
+  }, []);
+  return html`concurrency key <b>${key}</b> of job ${jobId.slice(-12)}`;
+}
+
 /** @param {{ name: string, value: string }} props */
 export function Criterion({ name, value }) {
   if (name === 'ids') {
     return html`<b>${many(value.split(',').length, 'selected job')}</b>`;
+  }
+  if (name === 'keyOf') {
+    return html`<${KeyOf} key=${value} jobId=${value} />`;
   }
   if (Object.hasOwn(FLAGS, name)) {
     return html`<b>${FLAGS[name]}</b>`;

@@ -27,7 +27,7 @@ const REMOVE = 'remove/';
  * Whether a filter can select one person's jobs. The page does not offer to erase a whole queue.
  * @param {Criteria} filter
  */
-export const mayErase = ({ q, tag, ids, onlyInErrors }) => Boolean(q || tag || ids) && !onlyInErrors;
+export const mayErase = ({ q, tag, ids, onlyInErrors, keyOf }) => Boolean(q || tag || ids) && !onlyInErrors && !keyOf;
 
 /** @param {{ count: ErasureCount, q?: string }} props */
 function Examples({ count: { examples, total, store }, q }) {

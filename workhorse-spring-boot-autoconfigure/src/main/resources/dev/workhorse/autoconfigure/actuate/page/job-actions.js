@@ -48,8 +48,9 @@ export function JobActions({ found, picked, clear }) {
   const unlisted = useUnlisted(mayAct && mayErase(criteria) && found.done && found.items.length === 0 ? criteria : undefined);
   const actions = mayAct && (selects || Object.keys(criteria).length > 0) ? applicable(found, picked, unlisted) : [];
   const scope = selects ? { ...criteria, ids: picked.map(({ id }) => id).join(',') } : criteria;
-  // An erasure does not accept a search in errors, and selected rows are identified by their ids.
-  const scopeOf = (/** @type {string} */ action) => (action === 'erase' && scope.onlyInErrors ? without(scope, 'q', 'onlyInErrors') : scope);
+  // An erasure does not accept a search in errors or by a job's key, and selected rows are identified by their ids.
+  const erased = without(scope, 'keyOf', ...(scope.onlyInErrors ? ['q', 'onlyInErrors'] : []));
+  const scopeOf = (/** @type {string} */ action) => (action === 'erase' ? erased : scope);
   const buttons = actions.map((action) => html`<${BulkButton} key=${action} action=${action} filter=${scopeOf(action)} onDone=${clear} />`);
   if (selects) {
     return html`

@@ -38,8 +38,6 @@ public final class PartPauseRoutes {
 
 	private static final Parameter<String> CONCURRENCY_KEY = Parameter.text("concurrencyKey").asFilter();
 
-	private static final Parameter<UUID> KEY_OF = Parameter.of("keyOf", UUID.class).asFilter();
-
 	private static final Parameter<UUID> PAUSE_ID = Parameter.of("pauseId", UUID.class).asFilter();
 
 	private final Jobs jobs;
@@ -66,7 +64,7 @@ public final class PartPauseRoutes {
 
 	private static Route.Builder actionRoute(String action) {
 		return Route.action("part-pauses/{name}", action)
-			.reading(Parameters.TYPE, CONCURRENCY_KEY, KEY_OF)
+			.reading(Parameters.TYPE, CONCURRENCY_KEY, Parameters.KEY_OF)
 			.ignoring(Parameters.REQUEST_ID)
 			.httpOnly();
 	}
@@ -91,7 +89,7 @@ public final class PartPauseRoutes {
 		}
 	}
 
-	// No filter of a bulk action selects exactly one key, so an abort needs the ids.
+	// A caller who typed the key has no job for the filter keyOf, so an abort needs ids.
 	private ExtendedDescriptor withRunningJobs(ExtendedDescriptor answer, QueuePart part) {
 		Page<JobSummary> running = this.jobs
 			.list(new JobFilter(part.queue(), part.type(), JobState.RUNNING, null, null, null), null, Bounds.MAX_PAGE);
@@ -113,7 +111,7 @@ public final class PartPauseRoutes {
 
 	private Optional<QueuePart> pausedPart(RouteRequest request, UUID id) {
 		if (request.get(Parameters.TYPE) != null || request.get(CONCURRENCY_KEY) != null
-				|| request.get(KEY_OF) != null) {
+				|| request.get(Parameters.KEY_OF) != null) {
 			throw Refusal.of(PAUSE_ID.name(), "cannot be combined with 'type', 'concurrencyKey' or 'keyOf'");
 		}
 		Optional<QueuePart> part = this.jobs.partPauses()
@@ -142,17 +140,17 @@ public final class PartPauseRoutes {
 	}
 
 	private @Nullable String requestedKey(RouteRequest request, String queue) {
-		UUID jobId = request.get(KEY_OF);
+		UUID jobId = request.get(Parameters.KEY_OF);
 		if (jobId == null) {
 			return request.get(CONCURRENCY_KEY);
 		}
 		if (request.get(CONCURRENCY_KEY) != null) {
-			throw Refusal.of(KEY_OF.name(), "cannot be combined with 'concurrencyKey'");
+			throw Refusal.of(Parameters.KEY_OF.name(), "cannot be combined with 'concurrencyKey'");
 		}
 		return this.jobs.find(jobId)
 			.filter((job) -> job.queue().equals(queue))
 			.map((job) -> this.keys.of(jobId))
-			.orElseThrow(() -> Refusal.of(KEY_OF.name(),
+			.orElseThrow(() -> Refusal.of(Parameters.KEY_OF.name(),
 					"must be the id of a job in the queue '%s' that has a concurrency key".formatted(queue)));
 	}
 

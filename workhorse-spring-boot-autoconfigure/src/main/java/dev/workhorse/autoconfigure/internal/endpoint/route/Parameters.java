@@ -1,6 +1,7 @@
 package dev.workhorse.autoconfigure.internal.endpoint.route;
 
 import java.time.Instant;
+import java.util.UUID;
 
 /**
  * The request parameters that several groups of routes share.
@@ -35,6 +36,9 @@ public final class Parameters {
 
 	/** Selects by job type. */
 	public static final Parameter<String> TYPE = Parameter.text("type").asFilter();
+
+	/** Names a concurrency key by the id of one of its jobs, since keys may be masked. */
+	public static final Parameter<UUID> KEY_OF = Parameter.of("keyOf", UUID.class).asFilter();
 
 	/** Selects by the class of the last exception. */
 	public static final Parameter<String> ERROR_TYPE = Parameter.text("errorType").asFilter();
