@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the line of code at which each slow handler of this node currently is, so that
- * any node can show it to operators. Such a location consists only of class names, method
- * names and line numbers, and is only displayed.
+ * any node can show it to operators. Such a location is made only from class names,
+ * method names and line numbers, and is only displayed.
  */
 final class SlowHandlerLocations {
 
@@ -29,7 +29,7 @@ final class SlowHandlerLocations {
 	/** The number of stacks is limited, because reading one pauses its thread. */
 	private static final int MAX_STACK_TRACES_TO_READ = 50;
 
-	private static final int MAX_FRAME_LENGTH = 200;
+	private static final int MAX_LOCATION_LENGTH = 200;
 
 	private static final List<String> FRAMEWORK_PACKAGES = List.of("java.", "jdk.", "sun.", "kotlin.",
 			"org.springframework.", "dev.workhorse.");
@@ -77,23 +77,21 @@ final class SlowHandlerLocations {
 	}
 
 	/**
-	 * Name the innermost line in the handler's own packages, and the innermost method of
-	 * the JDK's API, which shows whether the handler waits for a socket or a lock.
+	 * Name the innermost line in the handler's own packages, and what it has called, as
+	 * in {@code Provider.render:75, in an HTTP call}.
 	 */
 	static String codeLocation(StackTraceElement[] stack) {
 		List<StackTraceElement> frames = Arrays.stream(stack)
 			.takeWhile((frame) -> !frame.getClassName().equals(CurrentCall.class.getName()))
 			.toList();
 		String own = applicationPackagePrefix(frames);
-		StackTraceElement waitsIn = null;
-		for (StackTraceElement frame : frames) {
-			String name = frame.getClassName();
-			// Skip generated classes, such as proxies, because they have no line numbers.
-			if (name.startsWith(own) && !name.contains("$$")) {
-				return describe(frame) + ((waitsIn != null) ? " in " + describe(waitsIn) : "");
-			}
-			if (waitsIn == null && name.startsWith("java.")) {
-				waitsIn = frame;
+		// Skip generated classes, such as proxies, because they have no line numbers.
+		List<StackTraceElement> written = frames.stream()
+			.filter((frame) -> !frame.getClassName().contains("$$"))
+			.toList();
+		for (int depth = 0; depth < written.size(); depth++) {
+			if (written.get(depth).getClassName().startsWith(own)) {
+				return describe(written.get(depth), written.subList(0, depth));
 			}
 		}
 		return "";
@@ -113,10 +111,10 @@ final class SlowHandlerLocations {
 			.orElse("");
 	}
 
-	private static String describe(StackTraceElement frame) {
-		String text = frame.getClassName() + "." + frame.getMethodName()
-				+ ((frame.getLineNumber() > 0) ? ":" + frame.getLineNumber() : "");
-		return PrintableText.of(text.substring(0, Math.min(text.length(), MAX_FRAME_LENGTH)));
+	private static String describe(StackTraceElement line, List<StackTraceElement> called) {
+		String text = LibraryCall.methodOf(line) + ((line.getLineNumber() > 0) ? ":" + line.getLineNumber() : "")
+				+ LibraryCall.describe(called).map((call) -> ", " + call).orElse("");
+		return PrintableText.of(text.substring(0, Math.min(text.length(), MAX_LOCATION_LENGTH)));
 	}
 
 	/**
