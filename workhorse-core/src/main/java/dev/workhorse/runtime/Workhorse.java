@@ -19,6 +19,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.internal.operations.shares.JobShares;
 import dev.workhorse.internal.operations.start.JobStarts;
+import dev.workhorse.internal.operations.workload.Workloads;
 import dev.workhorse.internal.release.Release;
 import dev.workhorse.internal.schema.JobSchema;
 import dev.workhorse.internal.setup.NodeSetups;
@@ -46,6 +47,7 @@ public final class Workhorse {
 	private static final Logger logger = LoggerFactory.getLogger(Workhorse.class);
 
 	static {
+		Workloads.register((workhorse) -> ((Workhorse) workhorse).workloads);
 		NodeSetups.register((workhorse) -> ((Workhorse) workhorse).nodeSetups);
 		JobStarts.register((workhorse) -> ((Workhorse) workhorse).stores.current().jobStarts());
 		JobShares.register((workhorse) -> ((Workhorse) workhorse).stores.current().jobShares());
@@ -58,6 +60,8 @@ public final class Workhorse {
 	 * nodes have reported.
 	 */
 	private final NodeSetups nodeSetups;
+
+	private final Workloads workloads;
 
 	private final Queue queue;
 
@@ -93,6 +97,7 @@ public final class Workhorse {
 		this.stores = (settings.stores != null) ? new DeclaredStores(settings.stores, settings)
 				: new SingleStore(settings);
 		this.nodeSetups = new NodeSetups(settings.warnings, () -> this.stores.current().listNodeSetups());
+		this.workloads = new Workloads(() -> this.stores.current().callerTransaction());
 		this.workerSettingsForHandlers = configuration.workerSettingsForHandlers();
 		this.handlers = configuration.directlyAddedHandlers();
 		this.allHandlers = configuration.allHandlers();
@@ -219,7 +224,7 @@ public final class Workhorse {
 				logger.info("Starting Workhorse {} with schema version {}", Release.VERSION, JobSchema.VERSION);
 				this.handlers = this.allHandlers.get();
 				NodeWorker started = new NodeWorker(this.workerSettingsForHandlers.apply(this.handlers.values()),
-						this.handlers, timer.get());
+						this.handlers, timer.get(), this.nodeSetups.applicationVersion());
 				this.stores.start(started);
 				this.startedWorker = started;
 			}

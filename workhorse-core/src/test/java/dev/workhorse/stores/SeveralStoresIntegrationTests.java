@@ -31,6 +31,7 @@ import dev.workhorse.JobStoreException;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.Subscription;
 import dev.workhorse.internal.maintenance.Review;
+import dev.workhorse.internal.operations.workload.Workloads;
 import dev.workhorse.internal.schema.JobSchema;
 import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.internal.worker.Logs;
@@ -113,6 +114,24 @@ class SeveralStoresIntegrationTests {
 				.containsExactly(store);
 		}
 		awaitRuns("a in a", "b in b", "c in c");
+	}
+
+	@Test
+	void nodeReportsToEachStoreOnlyTheAttemptsOfThatStore() {
+		Workhorse node = start(this.tenants.builder().handler(this.handler));
+		node.inStore("c", () -> node.queue().enqueue(this.type, "job"));
+		Supplier<Long> successes = () -> {
+			Loops.of(node).heartbeat();
+			WorkerNode worker = node.jobs()
+				.workers()
+				.stream()
+				.filter((each) -> each.types().contains(this.type))
+				.findFirst()
+				.orElseThrow();
+			return Workloads.of(node).orElseThrow().byNode().get(worker.id()).workload().succeeded();
+		};
+		Polling.await("the success").until(() -> node.inStore("c", successes) == 1);
+		assertThat(node.inStore("a", successes)).isZero();
 	}
 
 	@Test

@@ -26,7 +26,7 @@ class ArchitectureTests {
 			.and(Predicates.resideOutsideOfPackages("dev.workhorse.internal.handler",
 					"dev.workhorse.internal.validation", "dev.workhorse.internal.legacy",
 					"dev.workhorse.internal.setup", "dev.workhorse.internal.operations.start",
-					"dev.workhorse.internal.operations.shares"))
+					"dev.workhorse.internal.operations.shares", "dev.workhorse.internal.operations.workload"))
 			.and(DescribedPredicate.not(Predicates.belongToAnyOf(SharedThreads.class, HandlerInterrupts.class,
 					OperatorCalls.class, ConnectionReserve.class))))
 		.because(

@@ -72,7 +72,7 @@ class ReleasedActuatorIntegrationTests {
 	private static SpringApplicationBuilder application(Class<?>... sources) {
 		return new SpringApplicationBuilder(sources).properties(TestJobStore.properties(database))
 			.properties("server.port=0", "spring.flyway.enabled=false", "spring.liquibase.enabled=false",
-					"spring.main.banner-mode=off", "workhorse.metrics.interval=1s",
+					"spring.main.banner-mode=off", "spring.application.version=1.0", "workhorse.metrics.interval=1s",
 					"workhorse.misspelled=causes a warning", "management.endpoints.jmx.domain=released",
 					"management.endpoints.jmx.exposure.include=workhorse",
 					"management.endpoints.web.exposure.include=workhorse,health",

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 import dev.workhorse.internal.observation.AttemptFailureListener;
+import dev.workhorse.internal.observation.FailedAttempts;
 import dev.workhorse.internal.observation.RequestEffect;
 import dev.workhorse.observation.AttemptOutcome;
 import dev.workhorse.observation.DependentOutcome;
@@ -72,8 +73,7 @@ public final class HistoryCounter implements AttemptFailureListener {
 			if (outcome == AttemptOutcome.FAILED) {
 				tally.failed++;
 			}
-			if (outcome == AttemptOutcome.RETRIED
-					|| (ran && (outcome == AttemptOutcome.FAILED || outcome == AttemptOutcome.SUPERSEDED))) {
+			if (FailedAttempts.includes(ended)) {
 				tally.failedAttempts++;
 			}
 		});

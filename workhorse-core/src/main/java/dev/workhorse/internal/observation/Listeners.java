@@ -2,6 +2,7 @@ package dev.workhorse.internal.observation;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import dev.workhorse.observation.WorkhorseListener;
 import org.slf4j.Logger;
@@ -21,6 +22,13 @@ public final class Listeners {
 
 	public Listeners(List<WorkhorseListener> listeners) {
 		this.listeners = List.copyOf(listeners);
+	}
+
+	/**
+	 * Return a copy that notifies the given listener before the others.
+	 */
+	public Listeners with(WorkhorseListener first) {
+		return new Listeners(Stream.concat(Stream.of(first), this.listeners.stream()).toList());
 	}
 
 	/**

@@ -26,6 +26,8 @@ public final class NodeSetups {
 	 */
 	private final Supplier<List<NodeSetup>> storedSetups;
 
+	private volatile @Nullable String applicationVersion;
+
 	public NodeSetups(SetupWarnings warnings, Supplier<List<NodeSetup>> storedSetups) {
 		this.warnings = warnings;
 		this.storedSetups = storedSetups;
@@ -53,6 +55,17 @@ public final class NodeSetups {
 	 */
 	public void includeWarnings(SetupWarnings further) {
 		this.warnings.include(further);
+	}
+
+	/**
+	 * Set the version of the application, which this node reports from its next start.
+	 */
+	public void setApplicationVersion(@Nullable String version) {
+		this.applicationVersion = version;
+	}
+
+	public @Nullable String applicationVersion() {
+		return this.applicationVersion;
 	}
 
 	/**

@@ -10,6 +10,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.internal.worker.dispatch.QueueSlots;
 import dev.workhorse.internal.worker.lease.CrashQuarantine;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a worker that all job stores of a node share: the handlers, each queue's
@@ -24,6 +25,8 @@ public final class NodeWorker {
 
 	private final ScheduledExecutorService timer;
 
+	private final @Nullable String applicationVersion;
+
 	private final Map<String, QueueSlots> slotsByQueue = new HashMap<>();
 
 	/**
@@ -31,11 +34,12 @@ public final class NodeWorker {
 	 */
 	private final CrashQuarantine crashQuarantine = new CrashQuarantine();
 
-	public NodeWorker(WorkerSettings settings, Map<String, HandlerDefinition> handlers,
-			ScheduledExecutorService timer) {
+	public NodeWorker(WorkerSettings settings, Map<String, HandlerDefinition> handlers, ScheduledExecutorService timer,
+			@Nullable String applicationVersion) {
 		this.settings = settings;
 		this.handlers = handlers;
 		this.timer = timer;
+		this.applicationVersion = applicationVersion;
 		ThreadFactory threads = SharedThreads.withoutInheritance(settings.handlerThreads());
 		settings.queues()
 			.forEach((queue, limits) -> this.slotsByQueue.put(queue,
@@ -48,6 +52,10 @@ public final class NodeWorker {
 
 	public Map<String, HandlerDefinition> handlers() {
 		return this.handlers;
+	}
+
+	@Nullable String applicationVersion() {
+		return this.applicationVersion;
 	}
 
 	ScheduledExecutorService timer() {

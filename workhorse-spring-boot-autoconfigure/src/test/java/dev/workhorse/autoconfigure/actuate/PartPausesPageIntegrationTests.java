@@ -91,6 +91,7 @@ class PartPausesPageIntegrationTests {
 			Polling.await("the other running invoices").until(() -> running("invoice") == 1);
 			long invoices = count("invoice");
 			this.browser.click("Abort running jobs…");
+			assertThat(this.browser.awaitText("happens again")).doesNotContain("would hang again");
 			page.confirm("Abort 1 job and run again");
 			this.browser.awaitText("1 job aborted.");
 			this.browser.click("Close");

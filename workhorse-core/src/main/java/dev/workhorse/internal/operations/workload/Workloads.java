@@ -1,0 +1,82 @@
+package dev.workhorse.internal.operations.workload;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+import dev.workhorse.internal.operations.workload.NodeReport.Workload;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Tells the Spring Boot starter what the nodes of the current job store are working on.
+ * {@code Workhorse} registers an accessor here, because a public method on it would
+ * become part of the API.
+ */
+public final class Workloads {
+
+	private static final SqlStatement LIST_WORKLOADS = SqlStatement.load(Workloads.class, "list-workloads.sql");
+
+	private static final SqlStatement PREVIEW_ABORT = SqlStatement.load(Workloads.class, "preview-abort.sql");
+
+	private static volatile Function<Object, @Nullable Workloads> accessor = (workhorse) -> null;
+
+	private final Supplier<CallerTransaction> currentStore;
+
+	public Workloads(Supplier<CallerTransaction> currentStore) {
+		this.currentStore = currentStore;
+	}
+
+	public static void register(Function<Object, @Nullable Workloads> accessor) {
+		Workloads.accessor = accessor;
+	}
+
+	/**
+	 * Return the workloads of a {@code Workhorse} instance, unless it is a mock.
+	 */
+	public static Optional<Workloads> of(Object workhorse) {
+		return Optional.ofNullable(accessor.apply(workhorse));
+	}
+
+	/**
+	 * Return the reports of the nodes that {@code Jobs.workers()} lists, by their ids.
+	 */
+	public Map<UUID, NodeReport> byNode() {
+		return this.currentStore.get()
+			.queryMany(LIST_WORKLOADS, new MapSqlParameterSource(),
+					(row, index) -> Map.entry(row.getObject("id", UUID.class),
+							new NodeReport(row.getString("application_version"), readWorkload(row))))
+			.stream()
+			.collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+	}
+
+	private static @Nullable Workload readWorkload(ResultSet row) throws SQLException {
+		if (row.getObject("slots") == null) {
+			return null;
+		}
+		return new Workload(row.getInt("slots"), row.getInt("busy"), row.getLong("succeeded"), row.getLong("failed"),
+				SqlValues.texts(row, "failing_types"));
+	}
+
+	/**
+	 * Describe the jobs of a bulk abort that has been prepared.
+	 */
+	public AbortPreview previewAbort(UUID bulkAction) {
+		return this.currentStore.get()
+			.queryMany(PREVIEW_ABORT, new MapSqlParameterSource("id", bulkAction),
+					(row, index) -> new AbortPreview(row.getLong("ending"), row.getLong("uninterruptible"),
+							row.getLong("transactional"), SqlValues.texts(row, "unpaused_types"),
+							row.getBoolean("types_pausable")))
+			.get(0);
+	}
+
+}
