@@ -23,6 +23,10 @@ tests:
       - {series: 'workhorse_dead_letters_total{application="shop",queue="default",type="mail"}', values: 0+420x3}
       - {series: 'workhorse_leases_lost_total{application="shop",queue="default"}', values: 0+480x3}
       - {series: 'workhorse_occurrences_total{application="shop",queue="default",outcome="started"}', values: 0+540x3}
+      - {series: 'workhorse_queue_issues{application="shop",kind="failed",queue="default",severity="error",type="mail"}', values: 1x3}
+      - {series: 'workhorse_failure_ratio{application="shop",queue="default",type="mail"}', values: 0.1x3}
+      - {series: 'workhorse_blocked_keys{application="shop",queue="default",type="mail"}', values: 2x3}
+      - {series: 'workhorse_paused_indefinitely_seconds{application="shop",queue="default"}', values: 60x3}
       - {series: 'workhorse_nodes{}', values: 10x3}
       - {series: 'workhorse_oldest_ready_seconds{queue="default"}', values: 300x3}
       - {series: 'workhorse_dead_letters_left_jobs{queue="default",type="mail"}', values: 20x3}
@@ -40,6 +44,10 @@ tests:
       - {series: 'workhorse_dead_letters_total{queue="default",type="mail"}', values: 0+4200x3}
       - {series: 'workhorse_leases_lost_total{queue="default"}', values: 0+4800x3}
       - {series: 'workhorse_occurrences_total{queue="default",outcome="started"}', values: 0+5400x3}
+      - {series: 'workhorse_queue_issues{kind="failed",queue="default",severity="error",type="mail"}', values: 10x3}
+      - {series: 'workhorse_failure_ratio{queue="default",type="mail"}', values: 1x3}
+      - {series: 'workhorse_blocked_keys{queue="default",type="mail"}', values: 20x3}
+      - {series: 'workhorse_paused_indefinitely_seconds{queue="default"}', values: 600x3}
     promql_expr_test:
       - expr: sum by (id) (panel{selected="shop"})
         eval_time: 3m
@@ -60,6 +68,10 @@ tests:
           - {labels: '{id="12A"}', value: 8}
           - {labels: '{id="13A"}', value: 9}
           - {labels: '{id="14A"}', value: 5}
+          - {labels: '{id="15A"}', value: 1}
+          - {labels: '{id="16A"}', value: 0.1}
+          - {labels: '{id="17A"}', value: 2}
+          - {labels: '{id="18A"}', value: 60}
       - expr: sum by (id) (panel{selected="all", application=""})
         eval_time: 3m
         exp_samples:
@@ -79,6 +91,10 @@ tests:
           - {labels: '{id="12A"}', value: 80}
           - {labels: '{id="13A"}', value: 90}
           - {labels: '{id="14A"}', value: 50}
+          - {labels: '{id="15A"}', value: 10}
+          - {labels: '{id="16A"}', value: 1}
+          - {labels: '{id="17A"}', value: 20}
+          - {labels: '{id="18A"}', value: 600}
       # Each panel, even a new one, shows shop under its name, with the same value as if it were selected.
       - expr: panel_exists unless on (id) (panel{selected="all", application="shop"} == ignoring (selected) panel{selected="shop"})
         eval_time: 3m
@@ -88,6 +104,21 @@ tests:
         exp_samples:
           - {labels: '{metric="workhorse_jobs"}', value: 4}
           - {labels: '{metric="workhorse_oldest_ready_seconds"}', value: 30}
+
+  - name: an idle application has no demand, but that of a silent one is unknown
+    interval: 1m
+    input_series:
+      - {series: 'workhorse_nodes{application="shop"}', values: 1 0 NaN stale}
+      - {series: 'workhorse_nodes{application="billing"}', values: 1x3}
+    promql_expr_test:
+      - expr: sum by (metric) (autoscale)
+        eval_time: 0m
+        exp_samples: &no-demand
+          - {labels: '{metric="workhorse_jobs"}', value: 0}
+          - {labels: '{metric="workhorse_oldest_ready_seconds"}', value: 0}
+      - {expr: sum by (metric) (autoscale), eval_time: 1m, exp_samples: *no-demand}
+      - {expr: autoscale, eval_time: 2m, exp_samples: []}
+      - {expr: autoscale, eval_time: 3m, exp_samples: []}
 
   - name: stores are added up, and nodes are not
     interval: 1m

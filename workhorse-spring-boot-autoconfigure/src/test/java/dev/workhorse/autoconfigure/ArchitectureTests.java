@@ -9,6 +9,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.workhorse.internal.loop.HandlerInterrupts;
 import dev.workhorse.internal.loop.SharedThreads;
+import dev.workhorse.internal.operations.query.FailingTypes;
 import dev.workhorse.internal.transaction.ConnectionReserve;
 import dev.workhorse.internal.transaction.OperatorCalls;
 import dev.workhorse.testsupport.Kind;
@@ -28,9 +29,9 @@ class ArchitectureTests {
 					"dev.workhorse.internal.setup", "dev.workhorse.internal.operations.start",
 					"dev.workhorse.internal.operations.shares", "dev.workhorse.internal.operations.workload"))
 			.and(DescribedPredicate.not(Predicates.belongToAnyOf(SharedThreads.class, HandlerInterrupts.class,
-					OperatorCalls.class, ConnectionReserve.class))))
+					OperatorCalls.class, ConnectionReserve.class, FailingTypes.class))))
 		.because(
-				"what the starter can do, an application without Spring Boot must be able to do; only the rules for a handler's transaction are shared with @Transactional, the list of violations with @Valid, the spellings of stored JSON with Jackson 3, the set-up warnings and the shares of jobs with the page, the interrupts of handlers with the watchdog, the spare connections with the endpoint, and the way to create a thread");
+				"what the starter can do, an application without Spring Boot must be able to do; only the rules for a handler's transaction are shared with @Transactional, the list of violations with @Valid, the spellings of stored JSON with Jackson 3, the set-up warnings and the shares of jobs with the page, the interrupts of handlers with the watchdog, the facts about failing types with the meters, the spare connections with the endpoint, and the way to create a thread");
 
 	@ArchTest
 	static final ArchRule packagesHaveNoCycles = slices().matching("dev.workhorse.(**)").should().beFreeOfCycles();

@@ -18,6 +18,7 @@ import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.QueuePart;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJob;
 import dev.workhorse.recurring.RecurringJobs;
@@ -79,6 +80,10 @@ class ProbedApplication {
 				this.workhorse.conductor().invoke("good", 1, InvokeOptions.dedupeKey("one")));
 		this.workhorse.conductor().emit("opened", 1);
 		this.workhorse.jobs().pause("maintenance", Instant.now().plus(DAY), new Audit("operator", "test"));
+		this.workhorse.jobs()
+			.partPauses()
+			.pause(QueuePart.ofType("suspended", "unhandled"), new Audit("operator", "test"));
+		queue.enqueue("unhandled", 1, EnqueueOptions.defaults().queue("suspended"));
 		createRecurringJobs();
 		this.jdbc.update("""
 				insert into workhorse.job_event (job_id, at, kind, attempt, details)

@@ -134,6 +134,15 @@ class ReleasedActuatorIntegrationTests {
 				listener.onDependentDecided(UUID.randomUUID(), "default", "good", outcome);
 			}
 		});
+		for (String gauge : List.of("paused.jobs", "paused.indefinitely", "queue.issues", "failure.ratio", "blocked")) {
+			Polling.await(gauge)
+				.until(() -> context.getBean(MeterRegistry.class).find("workhorse." + gauge).gauge() != null);
+		}
+		Polling.await("the issues of a store")
+			.until(() -> withStores.getBean(MeterRegistry.class)
+				.find("workhorse.queue.issues")
+				.tags("store", "working", "queue", "idle")
+				.gauge() != null);
 		Set<String> lines = new TreeSet<>();
 		for (ConfigurableApplicationContext application : List.of(context, withStores)) {
 			meters(application).meters().forEach((meter) -> lines.addAll(describeMeter(meter.getId())));

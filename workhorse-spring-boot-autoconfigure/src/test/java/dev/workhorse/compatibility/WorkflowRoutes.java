@@ -90,7 +90,9 @@ final class WorkflowRoutes {
 		this.responses.act(path, "pause", Map.of("type", "logging"));
 		assertThat(get("part-pauses?size=1").has("next")).isTrue();
 		for (JsonNode pause : get("part-pauses").path("items")) {
-			this.responses.act(path, "resume", Map.of("pauseId", pause.path("id").asString()));
+			if (pause.path("queue").asString().equals("default")) {
+				this.responses.act(path, "resume", Map.of("pauseId", pause.path("id").asString()));
+			}
 		}
 		assertThat(get("type-queues/logging").path("items")).isNotEmpty();
 		assertThat(get("diagnoses/{keyed}").has("concurrencyKey")).isTrue();

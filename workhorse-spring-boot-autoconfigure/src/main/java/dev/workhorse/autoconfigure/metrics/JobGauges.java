@@ -2,12 +2,9 @@ package dev.workhorse.autoconfigure.metrics;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 import dev.workhorse.autoconfigure.internal.BoundedTagValues;
 import dev.workhorse.autoconfigure.internal.CappedStates;
@@ -22,110 +19,102 @@ import dev.workhorse.operations.VacuumBlocker;
 import dev.workhorse.recurring.RecurringJob;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
-import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The gauges for the whole job store, and for this node's free capacity. A scrape reads
- * the latest statistics from memory and never queries the database. A time series that
- * has appeared once stays registered, and reports zero when it has no value. If the
- * statistics are too old, the gauges report NaN.
+ * the latest statistics from memory and never queries the database.
  */
 final class JobGauges {
-
-	/** The maximum number of tag combinations (time series) of one gauge. */
-	private static final int MAX_SERIES_PER_GAUGE = 1_000;
 
 	private static final Duration MIN_TIME_WITHOUT_SUCCESS = Duration.ofHours(1);
 
 	private final BoundedTagValues queueTagNames = new BoundedTagValues();
 
-	private final Gauge issues;
+	private final PolledGauge issues;
 
-	private final Gauge liveJobs;
+	private final PolledGauge liveJobs;
 
-	private final Gauge oldestReadyAge;
+	private final PolledGauge oldestReadyAge;
 
-	private final Gauge unhandledJobs;
+	private final PolledGauge unhandledJobs;
 
 	/**
 	 * The number of keys, such as idempotency keys, that are currently reserved.
 	 */
-	private final Gauge heldKeys;
+	private final PolledGauge heldKeys;
 
-	private final Gauge deadLetters;
+	private final PolledGauge deadLetters;
 
-	private final Gauge retryingJobs;
+	private final PolledGauge retryingJobs;
 
-	private final Gauge pausedQueues;
+	private final PolledGauge pausedQueues;
 
-	private final Gauge queuePauseEndTimes;
+	private final PolledGauge queuePauseEndTimes;
 
-	private final Gauge pausedJobs;
+	private final PolledGauge pausedJobs;
 
-	private final Gauge liveNodes;
+	private final PolledGauge liveNodes;
 
-	private final Gauge vacuumBlockedFor;
+	private final PolledGauge vacuumBlockedFor;
 
-	private final Gauge recurringSecondsWithoutSuccess;
+	private final PolledGauge recurringSecondsWithoutSuccess;
 
 	/**
 	 * Reports 1 for each gauge that may be too low, because counting stopped at a limit.
 	 */
-	private final Gauge countsCapped;
+	private final PolledGauge countsCapped;
 
 	/**
 	 * How many more jobs this node could run at once.
 	 */
-	private final Gauge freeSlots;
+	private final PolledGauge freeSlots;
 
 	private final Duration maxAge;
 
-	private volatile long updatedAtNanos;
-
 	JobGauges(MeterRegistry registry, Duration maxAge) {
 		this.maxAge = maxAge;
-		this.issues = new Gauge(MultiGauge.builder("workhorse.issues").description("Issues that need attention"),
-				registry);
-		this.liveJobs = new Gauge(
+		this.issues = gauge(MultiGauge.builder("workhorse.issues").description("Issues that need attention"), registry);
+		this.liveJobs = gauge(
 				MultiGauge.builder("workhorse.jobs").description("Live jobs, counted up to 100,000").baseUnit("jobs"),
 				registry);
-		this.oldestReadyAge = new Gauge(MultiGauge.builder("workhorse.oldest.ready")
+		this.oldestReadyAge = gauge(MultiGauge.builder("workhorse.oldest.ready")
 			.description("How long the oldest due work has waited to start")
 			.baseUnit("seconds"), registry);
-		this.unhandledJobs = new Gauge(MultiGauge.builder("workhorse.unhandled")
+		this.unhandledJobs = gauge(MultiGauge.builder("workhorse.unhandled")
 			.description("Due jobs that no live node handles")
 			.baseUnit("jobs"), registry);
-		this.heldKeys = new Gauge(
+		this.heldKeys = gauge(
 				MultiGauge.builder("workhorse.keys").description("Held keys, estimated above 100,000").baseUnit("keys"),
 				registry);
-		this.deadLetters = new Gauge(MultiGauge.builder("workhorse.dead.letters.left")
+		this.deadLetters = gauge(MultiGauge.builder("workhorse.dead.letters.left")
 			.description("Dead letters that were not dismissed, run again or replaced by a newer job")
 			.baseUnit("jobs"), registry);
-		this.retryingJobs = new Gauge(MultiGauge.builder("workhorse.retrying")
+		this.retryingJobs = gauge(MultiGauge.builder("workhorse.retrying")
 			.description("Jobs whose last attempt failed and that have attempts left, up to 10,000 in total")
 			.baseUnit("jobs"), registry);
-		this.pausedQueues = new Gauge(
+		this.pausedQueues = gauge(
 				MultiGauge.builder("workhorse.paused").description("1 while the queue is paused by this source"),
 				registry);
-		this.queuePauseEndTimes = new Gauge(MultiGauge.builder("workhorse.paused.until")
+		this.queuePauseEndTimes = gauge(MultiGauge.builder("workhorse.paused.until")
 			.description("When a paused queue resumes or probes next, since the epoch; 0 if neither is planned")
 			.baseUnit("seconds"), registry);
-		this.pausedJobs = new Gauge(MultiGauge.builder("workhorse.paused.jobs")
+		this.pausedJobs = gauge(MultiGauge.builder("workhorse.paused.jobs")
 			.description("Due jobs whose type or concurrency key is paused")
 			.baseUnit("jobs"), registry);
-		this.countsCapped = new Gauge(MultiGauge.builder("workhorse.capped")
+		this.countsCapped = gauge(MultiGauge.builder("workhorse.capped")
 			.description("1 if counting stopped early, so that the named gauge may be too low"), registry);
-		this.liveNodes = new Gauge(
+		this.liveNodes = gauge(
 				MultiGauge.builder("workhorse.nodes").description("Live nodes that run jobs").baseUnit("nodes"),
 				registry);
-		this.vacuumBlockedFor = new Gauge(MultiGauge.builder("workhorse.vacuum.held")
+		this.vacuumBlockedFor = gauge(MultiGauge.builder("workhorse.vacuum.held")
 			.description("How long vacuum has been held back, or 0 if that is less than five minutes")
 			.baseUnit("seconds"), registry);
-		this.recurringSecondsWithoutSuccess = new Gauge(MultiGauge.builder("workhorse.recurring.unsuccessful")
+		this.recurringSecondsWithoutSuccess = gauge(MultiGauge.builder("workhorse.recurring.unsuccessful")
 			.description("How long a recurring job has had no success, or 0 if that is less than an hour")
 			.baseUnit("seconds"), registry);
-		this.freeSlots = new Gauge(MultiGauge.builder("workhorse.slots.free")
+		this.freeSlots = gauge(MultiGauge.builder("workhorse.slots.free")
 			.description("How many more jobs this node could run at once"), registry);
 	}
 
@@ -164,7 +153,6 @@ final class JobGauges {
 		}
 		Map<Tags, Double> slots = new HashMap<>();
 		freeSlots.forEach((queue, free) -> slots.put(Tags.of("queue", queue), (double) free));
-		this.updatedAtNanos = System.nanoTime();
 		this.liveJobs.update(counts);
 		this.oldestReadyAge.update(ages);
 		this.heldKeys.update(modes);
@@ -234,13 +222,12 @@ final class JobGauges {
 		this.queuePauseEndTimes.update(until);
 	}
 
-	// The other issues of this kind are about a whole queue, or about recurring jobs.
 	private void updatePausedJobs(List<StoreSnapshot> stores) {
 		Map<Tags, Double> jobs = new HashMap<>();
 		for (StoreSnapshot store : stores) {
 			for (Issue issue : store.issues()) {
 				String queue = issue.queue();
-				if (issue.kind().equals("paused") && queue != null && issue.details(QueuePause.class).isEmpty()) {
+				if (queue != null && IssueFacts.isPartPause(issue)) {
 					jobs.merge(queueTags(store, queue), (double) issue.jobs(), Double::sum);
 				}
 			}
@@ -270,55 +257,14 @@ final class JobGauges {
 		return store.tags().and("queue", this.queueTagNames.tagValueFor(name));
 	}
 
-	private boolean isStale() {
-		return System.nanoTime() - this.updatedAtNanos > this.maxAge.toNanos();
-	}
-
-	/**
-	 * One gauge, with a time series (a row) for each combination of tags.
-	 */
-	private final class Gauge {
-
-		private final MultiGauge meter;
-
-		private final Set<Tags> seen = new LinkedHashSet<>();
-
-		private volatile Map<Tags, Double> values = Map.of();
-
-		Gauge(MultiGauge.Builder meter, MeterRegistry registry) {
-			this.meter = meter.register(registry);
-		}
-
-		void update(Map<Tags, Double> values) {
-			int known = this.seen.size();
-			Map<Tags, Double> shown = new HashMap<>();
-			values.forEach((tags, value) -> shown.merge(row(tags), value, Double::sum));
-			this.values = shown;
-			if (this.seen.size() > known) {
-				List<MultiGauge.Row<?>> rows = new ArrayList<>();
-				this.seen.forEach((tags) -> rows.add(MultiGauge.Row.of(tags, tags, this::value)));
-				this.meter.register(rows);
-			}
-		}
-
-		// Beyond the limit, new tag combinations share a row whose tags are all "other",
-		// so that sums stay correct.
-		private Tags row(Tags tags) {
-			Tags row = (this.seen.size() < MAX_SERIES_PER_GAUGE || this.seen.contains(tags)) ? tags
-					: Tags.of(tags.stream().map((tag) -> Tag.of(tag.getKey(), BoundedTagValues.OTHER)).toList());
-			this.seen.add(row);
-			return row;
-		}
-
-		private double value(Tags tags) {
-			return (isStale()) ? Double.NaN : this.values.getOrDefault(tags, 0.0);
-		}
-
+	private PolledGauge gauge(MultiGauge.Builder meter, MeterRegistry registry) {
+		return new PolledGauge(meter.register(registry), this.maxAge, Double::sum);
 	}
 
 	/**
 	 * The values for the gauges of one job store.
 	 *
+	 * @param name its name, or {@code null} if it is the only store
 	 * @param statistics the counts of its jobs and keys
 	 * @param retrying its jobs that are being retried, by type
 	 * @param deadLettersCapped whether counting its dead letters stopped early
@@ -327,12 +273,12 @@ final class JobGauges {
 	 * @param tags the tags for its gauges; the figures of stores with the same tags are
 	 * added up
 	 */
-	record StoreSnapshot(JobStatistics statistics, Map<String, Long> retrying, boolean deadLettersCapped,
-			List<Issue> issues, Instant now, Tags tags) {
+	record StoreSnapshot(@Nullable String name, JobStatistics statistics, Map<String, Long> retrying,
+			boolean deadLettersCapped, List<Issue> issues, Instant now, Tags tags) {
 
-		StoreSnapshot with(List<Issue> issues, Duration age, Tags tags) {
-			return new StoreSnapshot(this.statistics, this.retrying, this.deadLettersCapped, issues, this.now.plus(age),
-					tags);
+		StoreSnapshot with(@Nullable String name, List<Issue> issues, Duration age, Tags tags) {
+			return new StoreSnapshot(name, this.statistics, this.retrying, this.deadLettersCapped, issues,
+					this.now.plus(age), tags);
 		}
 
 		<T> List<T> details(Class<T> type) {

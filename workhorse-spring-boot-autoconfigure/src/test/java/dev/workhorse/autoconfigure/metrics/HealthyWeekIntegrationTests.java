@@ -109,7 +109,7 @@ class HealthyWeekIntegrationTests {
 	}
 
 	@Test
-	void raisesNoErrorAndNoAlert() {
+	void raisesNoErrorAndNoCriticalAlert() {
 		this.clock.freezeAt(START);
 		this.workers.start(release().handler(HandlerDefinition.of("legacy", String.class, (none, job) -> none)
 			.recurring(Recurrence.every(Duration.ofDays(1)))));
@@ -135,7 +135,8 @@ class HealthyWeekIntegrationTests {
 			softly.assertThat(this.logs.containing("WARN "))
 				.filteredOn((line) -> !line.startsWith("WARN Issue"))
 				.allMatch((line) -> line.contains(ConnectException.class.getName()));
-			softly.assertThat(this.alerts.fired()).isEmpty();
+			// This warning is due, because the pause for maintenance has no end.
+			softly.assertThat(this.alerts.fired()).containsExactly("WorkhorsePauseForgotten");
 			softly.assertThat(this.registry.scrape())
 				.contains("\nworkhorse_keys{", "\nworkhorse_vacuum_held_seconds ", "\nworkhorse_dead_letters_total{");
 			softly.assertThat(this.shop.finished()).containsAllEntriesOf(this.enqueued).doesNotContainKey("invoices");
@@ -147,7 +148,7 @@ class HealthyWeekIntegrationTests {
 	private void assertThatRealTroubleWouldHaveAlerted() {
 		this.web.queue().enqueue("booking", 50, PLAIN.maxAttempts(1));
 		jump(Duration.ofMinutes(3));
-		assertThat(this.alerts.fired()).containsExactly("WorkhorseDeadLetters", "WorkhorseWorkFails");
+		assertThat(this.alerts.fired()).contains("WorkhorseDeadLetters", "WorkhorseSomeJobsFail");
 
 		this.workers.stopOldest();
 		jump(Duration.ofMinutes(3));

@@ -24,7 +24,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * fails the test.
  * <p>
  * These alerts fire at least whenever Prometheus would. A condition counts from the last
- * scrape without it until the next scrape without it, and the keys need not double.
+ * scrape without it until the next scrape without it, and whatever narrows it with
+ * {@code and} or {@code unless} is ignored.
  */
 final class ShippedAlerts {
 
@@ -33,8 +34,10 @@ final class ShippedAlerts {
 	private static final Pattern RULE = Pattern
 		.compile("(?s)- alert: (\\w+)\\s+expr: (?:\\|\\s+)?(.*?)\\s+(?:for: (\\w+)\\s+)?labels:");
 
-	private static final Pattern ABOVE = Pattern
-		.compile("max by \\([^)]*\\) \\((\\w+)(\\{.*})?\\) > (\\d+)( and (?!.* or ).*)?");
+	private static final Pattern ABOVE = Pattern.compile("(?:count_over_time\\()?\\(?max by \\([^)]*\\) "
+			+ "\\((\\w+)(\\{[^}]*})?\\) > ([\\d.]+)(?:\\)\\[[\\w:]+]\\) > \\d+)?(?: (?:and|unless) .*)?");
+
+	private static final Pattern OR = Pattern.compile(" or (?:on \\([^)]*\\) )?");
 
 	private static final Pattern INCREASES = Pattern
 		.compile("sum by \\([^)]*\\) \\(increase\\((\\w+)\\[\\w+]\\)\\) > 0");
@@ -79,10 +82,11 @@ final class ShippedAlerts {
 	}
 
 	private Predicate<Scrape> condition(String expression) {
-		Matcher above = ABOVE.matcher(expression);
-		if (above.matches()) {
-			long threshold = Long.parseLong(above.group(3));
-			return (scrape) -> scrape.values(above.group(1), above.group(2)).anyMatch((value) -> value > threshold);
+		List<Matcher> alternatives = OR.splitAsStream(expression).map(ABOVE::matcher).toList();
+		if (alternatives.stream().allMatch(Matcher::matches)) {
+			return (scrape) -> alternatives.stream()
+				.anyMatch((above) -> scrape.values(above.group(1), above.group(2))
+					.anyMatch((value) -> value > Double.parseDouble(above.group(3))));
 		}
 		Matcher counter = INCREASES.matcher(expression);
 		if (counter.matches()) {

@@ -19,6 +19,11 @@ class ShippedAlertsTests {
 		alerts.evaluate("""
 				workhorse_issues{kind="failed",severity="error"} 1.0
 				workhorse_issues{kind="late",severity="warning"} 1.0
+				workhorse_queue_issues{kind="failed",queue="default",severity="error",type="mail"} 1.0
+				workhorse_queue_issues{kind="hanging",queue="default",severity="warning",type="mail"} 1.0
+				workhorse_blocked_keys{queue="default",type="mail"} 1.0
+				workhorse_paused{queue="default",source="handler"} 1.0
+				workhorse_paused_indefinitely_seconds{queue="default"} 3601.0
 				workhorse_dead_letters_total{queue="default",type="mail"} 1.0
 				workhorse_keys{mode="idempotency"} 100001.0
 				workhorse_vacuum_held_seconds 3601.0

@@ -1,0 +1,84 @@
+package dev.workhorse.autoconfigure.metrics;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import dev.workhorse.internal.operations.query.FailingTypes;
+import dev.workhorse.internal.operations.query.FailingTypes.FailingType;
+import dev.workhorse.operations.Issue;
+import dev.workhorse.operations.PartPause;
+import dev.workhorse.operations.QueuePause;
+import dev.workhorse.runtime.Workhorse;
+
+/**
+ * The issues of one job store, with the facts that alerts need to weigh them.
+ *
+ * @param issues the issues
+ * @param failingTypes the jobs behind the issues {@code failed} and {@code retrying}, by
+ * type
+ * @param partPauses the pauses of types and keys, if one of them holds a job
+ */
+record IssueFacts(List<Issue> issues, Map<String, List<FailingType>> failingTypes, List<PartPause> partPauses) {
+
+	/**
+	 * Read the facts from the current store. Without issues, this sends no statement.
+	 */
+	static IssueFacts read(Workhorse workhorse, List<Issue> issues) {
+		Set<String> types = issues.stream()
+			.filter(IssueFacts::isFailedOrRetrying)
+			.map(Issue::type)
+			.collect(Collectors.toSet());
+		List<FailingType> failing = (types.isEmpty()) ? List.of() : FailingTypes.of(workhorse).measure(types);
+		boolean pausedJobs = issues.stream().anyMatch((issue) -> isPartPause(issue) && issue.jobs() > 0);
+		return new IssueFacts(issues, failing.stream().collect(Collectors.groupingBy(FailingType::type)),
+				(pausedJobs) ? workhorse.jobs().partPauses().list() : List.of());
+	}
+
+	static IssueFacts unknown(List<Issue> issues) {
+		return new IssueFacts(issues, Map.of(), List.of());
+	}
+
+	static boolean isFailedOrRetrying(Issue issue) {
+		return issue.kind().equals("failed") || issue.kind().equals("retrying");
+	}
+
+	// The other issues of this kind are about a whole queue, or about recurring jobs.
+	static boolean isPartPause(Issue issue) {
+		return issue.kind().equals("paused") && issue.queue() != null && issue.details(QueuePause.class).isEmpty();
+	}
+
+	/**
+	 * Return the jobs of a {@code failed} or {@code retrying} issue's type, for each
+	 * queue that has some in that state.
+	 */
+	List<FailingType> queuesOf(Issue issue) {
+		boolean failed = issue.kind().equals("failed");
+		return this.failingTypes.getOrDefault(issue.type(), List.of())
+			.stream()
+			.filter((type) -> ((failed) ? type.deadLetters() : type.retryingJobs()) > 0)
+			.toList();
+	}
+
+	/**
+	 * Return for each queue the start of the oldest pause that holds due jobs until an
+	 * operator ends it.
+	 */
+	Map<String, Instant> pausedIndefinitelySince() {
+		Map<String, Instant> since = new HashMap<>();
+		this.issues.stream()
+			.filter((issue) -> issue.jobs() > 0)
+			.flatMap((issue) -> issue.details(QueuePause.class).stream())
+			.filter((pause) -> pause.source().equals("operator") && pause.until() == null)
+			.forEach((pause) -> since.put(pause.queue(), pause.pausedAt()));
+		this.partPauses.stream()
+			.filter((pause) -> pause.until() == null && pause.waitingJobs() > 0)
+			.forEach((pause) -> since.merge(pause.part().queue(), pause.pausedAt(),
+					(one, other) -> (one.isBefore(other)) ? one : other));
+		return since;
+	}
+
+}
