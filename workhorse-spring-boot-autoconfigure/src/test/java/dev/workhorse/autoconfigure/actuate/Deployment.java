@@ -76,6 +76,10 @@ final class Deployment implements AutoCloseable {
 		return name;
 	}
 
+	void stopOldest() {
+		this.nodes.remove(0).close();
+	}
+
 	void stop() {
 		this.nodes.forEach(ConfigurableApplicationContext::close);
 		this.nodes.clear();

@@ -24,7 +24,6 @@ import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.internal.operations.attention.NextStep;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
-import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
@@ -47,7 +46,6 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 /**
  * Causes each kind of trouble, reads its next step on a web node's page, and does only
@@ -96,6 +94,8 @@ class NextStepsIntegrationTests {
 	private volatile Runnable provider = this::fail;
 
 	private final Browser browser = page.browser();
+
+	private final IssueEntries issues = new IssueEntries(page);
 
 	private String advice;
 
@@ -385,14 +385,14 @@ class NextStepsIntegrationTests {
 		try (Connection forgotten = lock("job_run")) {
 			deploy();
 			this.workers.pass(MINUTE);
-			read("late", NextStep.LATE);
+			read("late", NextStep.STALLED);
 			end(forgotten);
 			assertSent("ada");
 		}
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "stalled, STALLED, ready", "late, LATE, running" })
+	@CsvSource({ "stalled, STALLED, ready", "late, STALLED, running" })
 	void jobRunsWhenTheErrorOfAFailingLoopIsRepaired(String kind, NextStep step, String refusedState) throws Exception {
 		repair();
 		deploy();
@@ -420,13 +420,11 @@ class NextStepsIntegrationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "concurrency, LATE, Concurrency per node", "total-concurrency, LIMIT_REACHED, Total concurrency",
-			"concurrency-per-key, LIMIT_REACHED, Concurrency per key", "rate-limit, RATE_USED_UP, Total rate",
-			"rate-limit-per-key, RATE_USED_UP, Rate per key" })
+			"rate-limit, RATE_USED_UP, Total rate" })
 	void limitOfALateQueueIsRaised(String limit, NextStep step, String field) throws Exception {
 		fallBehind(limit + "=1");
 		read("late", step, limit, 1, "24h");
-		choose("View");
-		this.browser.click("Limits");
+		choose("Limits");
 		this.browser.click("Change limits…");
 		this.browser.fill(field, "5");
 		confirm("Apply");
@@ -840,25 +838,14 @@ class NextStepsIntegrationTests {
 	 * Wait for an issue, and read its next step on the overview.
 	 */
 	private void read(String kind, NextStep step, Object... arguments) throws Exception {
-		this.advice = step.text(arguments);
-		Polling.await("the issue")
-			.untilAsserted(() -> assertThat(this.jobs.issues().items()).extracting(Issue::kind, Issue::nextStep)
-				.contains(tuple(kind, this.advice)));
-		page.open("overview").awaitText(this.advice);
+		this.advice = this.issues.read(kind, step, arguments);
 	}
 
 	/**
 	 * Click a button of the issue that was read last.
 	 */
 	private void choose(String button) throws Exception {
-		assertThat(this.browser
-			.run("""
-					[...document.querySelectorAll('.concerns li')]
-					  .filter((issue) => issue.innerText.includes(`%s`))
-					  .flatMap((issue) => [...issue.querySelectorAll('.buttons > *')])
-					  .some((button) => button.innerText.startsWith(`%s`) && (button.click(), true))"""
-				.formatted(this.advice, button))
-			.asBoolean()).as(button).isTrue();
+		this.issues.choose(button);
 		if (button.equals("View")) {
 			Polling.await("the next view").until(() -> !this.browser.text().contains(this.advice));
 		}

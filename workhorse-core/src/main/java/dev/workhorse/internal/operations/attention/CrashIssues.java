@@ -39,7 +39,7 @@ final class CrashIssues {
 				+ ((jobs > ids.size()) ? " and more" : "");
 		String summary = "%s × %s %s in two node crashes".formatted(FoundIssue.formatCount(jobs, false), type,
 				(jobs == 1) ? "was" : "were");
-		return FoundIssue.warning("crashing", summary, NextStep.CRASHING.text(named, queue))
+		return FoundIssue.warning("crashing", summary, NextStep.CRASHING.advice(named, queue))
 			.affecting(jobs, false)
 			.withQueueTypeAndStart(queue, type, null);
 	}

@@ -25,21 +25,21 @@ final class MissingHandlers {
 		return (nodesHandling(type).isEmpty()) ? "No handler for " + type : "The queue of " + type + " is not served";
 	}
 
-	String nextStep(UnhandledType unhandled) {
+	Advice nextStep(UnhandledType unhandled) {
 		if (this.liveNodes.isEmpty()) {
-			return NextStep.NO_WORKER.text();
+			return NextStep.NO_WORKER.advice();
 		}
 		String type = unhandled.type();
 		List<WorkerNode> handling = nodesHandling(type);
 		if (handling.isEmpty()) {
 			return closestKnownName(type, this.liveNodes.stream().map(WorkerNode::types))
-				.map(NextStep.MISSPELT_TYPE::text)
-				.orElse(NextStep.NO_HANDLER.text());
+				.map(NextStep.MISSPELT_TYPE::advice)
+				.orElse(NextStep.NO_HANDLER.advice());
 		}
 		String queue = unhandled.queue();
 		return closestKnownName(queue, handling.stream().map(WorkerNode::queues))
-			.map((similar) -> NextStep.MISSPELT_QUEUE.text(queue, similar))
-			.orElse(NextStep.UNSERVED_QUEUE.text(queue));
+			.map((similar) -> NextStep.MISSPELT_QUEUE.advice(queue, similar))
+			.orElse(NextStep.UNSERVED_QUEUE.advice(queue));
 	}
 
 	private List<WorkerNode> nodesHandling(String type) {

@@ -60,7 +60,8 @@ final class PartPauseIssues {
 		}
 		shown.addAll(mergeByQueue(others));
 		return shown.stream()
-			.map((group) -> group.describe(FoundIssue.warning("paused", group.summary(), NextStep.PART_PAUSED.text())))
+			.map((group) -> group
+				.describe(FoundIssue.warning("paused", group.summary(), NextStep.PART_PAUSED.advice())))
 			.sorted(Issue.WORST_FIRST)
 			.toList();
 	}
@@ -76,7 +77,7 @@ final class PartPauseIssues {
 		return mergeByQueue(groups).stream()
 			.filter((group) -> group.olderNode() != null && !stopped.contains(group.queue()))
 			.map((group) -> group.describe(FoundIssue.error("pause-ignored",
-					"A node ignores the pauses in " + group.queue(), NextStep.PAUSE_IGNORED.text(group.olderNode()))))
+					"A node ignores the pauses in " + group.queue(), NextStep.PAUSE_IGNORED.advice(group.olderNode()))))
 			.toList();
 	}
 

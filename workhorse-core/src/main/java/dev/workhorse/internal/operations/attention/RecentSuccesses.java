@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Function;
 
 import dev.workhorse.internal.sql.SqlArrays;
@@ -84,17 +85,21 @@ final class RecentSuccesses {
 			.filter((group) -> group.firstAt().isAfter(since)
 					&& successesForEachJob * group.jobs() <= MAX_NEIGHBORING_JOBS_SCANNED)
 			.limit(MAX_NEW_ERROR_GROUPS_EXAMINED)
-			.filter((group) -> hasSuccessesAmongNeighboringJobs(group, successesForEachJob * group.jobs(), since))
+			.filter((group) -> hasSuccessesAmongNeighboringJobs(group.latestJob(), group.type(),
+					successesForEachJob * group.jobs(), since))
 			.toList();
 	}
 
+	boolean succeededNear(UUID jobId, String type, Instant since) {
+		return hasSuccessesAmongNeighboringJobs(jobId, type, 1, since);
+	}
+
 	/**
-	 * Whether enough jobs of the group's type have succeeded among those enqueued just
-	 * before and after its latest job.
+	 * Whether enough jobs of a type have succeeded among those enqueued just before and
+	 * after a job.
 	 */
-	private boolean hasSuccessesAmongNeighboringJobs(ErrorGroup group, long successes, Instant since) {
-		MapSqlParameterSource values = new MapSqlParameterSource("job_id", group.latestJob())
-			.addValue("type", group.type())
+	private boolean hasSuccessesAmongNeighboringJobs(UUID jobId, String type, long successes, Instant since) {
+		MapSqlParameterSource values = new MapSqlParameterSource("job_id", jobId).addValue("type", type)
 			.addValue("successes", successes)
 			.addValue("since", SqlValues.utc(since))
 			.addValue("max_scanned", MAX_NEIGHBORING_JOBS_SCANNED);

@@ -52,7 +52,7 @@ final class WorkflowIssues {
 		}
 		String summary = FoundIssue.formatCount(workflows, capped)
 				+ ((workflows == 1) ? " workflow is stuck" : " workflows are stuck");
-		FoundIssue issue = FoundIssue.error("stuck-workflows", summary, NextStep.STUCK_WORKFLOWS.text())
+		FoundIssue issue = FoundIssue.error("stuck-workflows", summary, NextStep.STUCK_WORKFLOWS.advice())
 			.affecting(workflows, capped);
 		return new Excerpt<>(List.of((stuck.onlyRetries() && !retriesFail) ? issue.asWarning() : issue), capped);
 	}

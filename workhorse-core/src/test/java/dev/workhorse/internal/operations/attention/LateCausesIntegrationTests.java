@@ -31,7 +31,8 @@ class LateCausesIntegrationTests extends AbstractFleetTests {
 
 		enqueueTwoAndWait();
 
-		assertThat(nextStep()).startsWith("Its concurrency-per-key of 1 is reached.").doesNotContain("grace");
+		assertThat(nextStep()).startsWith("Other keys are protected by its concurrency-per-key of 1.")
+			.doesNotContain("grace", "Raise");
 	}
 
 	@Test

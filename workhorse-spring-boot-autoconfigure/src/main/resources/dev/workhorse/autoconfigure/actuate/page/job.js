@@ -8,7 +8,7 @@ import { Act, HowToAct } from './question.js';
 import { JobLink, State, Table, Tags, Time } from './parts.js';
 import { BulkButton } from './bulk.js';
 import { Children } from './children.js';
-import { Concerns } from './concerns.js';
+import { IssueList } from './issue-list.js';
 import { ConsequencesFor } from './consequences.js';
 import { Erased } from './erase.js';
 import { errorLabel } from './error.js';
@@ -40,7 +40,7 @@ export const View = ({ data: job }) => html`
   <p class="lead">${stands(job)}</p>
   <${Erased} erasure=${job.erasure} />
   <${Failure} job=${job} />
-  <${Concerns} items=${job.lingering} />
+  <${IssueList} items=${job.lingering} />
   <${SignalWait} wait=${job.signalWait} />
   <${UnreadSignals} job=${job} />
   <${ReportedProgress} value=${job.progress} />

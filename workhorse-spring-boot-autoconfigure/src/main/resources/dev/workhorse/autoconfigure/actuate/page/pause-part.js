@@ -146,13 +146,13 @@ export const PauseType = ({ type, queue }) => opener('Pause type…',
 
 /**
  * Names the key by its job, so that it may be masked.
- * @param {{ job: { id: string, type: string, queue: string, concurrencyKey: string } }} props
+ * @param {{ job: { id: string, type?: string, queue: string, concurrencyKey: string } }} props
  */
 export const PauseKey = ({ job }) => opener('Pause key…', (close) => html`
   <${PauseForm} title="Pause this job’s concurrency key?" part=${{ keyOf: job.id }} queues=${[job.queue]} close=${close}>
     <p class="bulk-scope">The key <${ConcurrencyKey} value=${job.concurrencyKey} /> in the queue <b>${job.queue}</b></p>
     <p>${CHILDREN}</p>
-    <label class="choice"><input type="checkbox" name="type" value=${job.type} />Only jobs of the type ${job.type}</label>
+    ${job.type && html`<label class="choice"><input type="checkbox" name="type" value=${job.type} />Only jobs of the type ${job.type}</label>`}
   <//>`);
 
 /**

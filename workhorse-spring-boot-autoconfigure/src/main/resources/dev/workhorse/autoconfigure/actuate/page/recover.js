@@ -45,6 +45,6 @@ export const Dismiss = ({ run, final }) => html`
 export const ofGroup = ({ type, errorName: errorType, latestAt }, { queue, from } = {}) => (
   { type, errorType, queue, from, until: new Date(Date.parse(latestAt) + 1).toISOString() });
 
-/** @param {{ jobs: number, filter: import('./search.js').Criteria, deadLetters?: boolean }} props */
+/** @param {{ jobs: number, filter: import('./search.js').Criteria, deadLetters?: boolean, primary?: boolean }} props */
 export const RunAllAgain = ({ jobs, ...props }) => html`
   <${BulkButton} primary action="retry" label=${`Run ${number(jobs)} again…`} ...${props} />`;

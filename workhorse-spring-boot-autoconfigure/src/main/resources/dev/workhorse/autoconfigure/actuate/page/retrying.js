@@ -5,7 +5,6 @@ import { BulkButton } from './bulk.js';
 import { ErrorText } from './error.js';
 import { many } from './format.js';
 import { JobLink, Time } from './parts.js';
-import { link } from './route.js';
 
 /**
  * @typedef {import('./error.js').Failure & { type: string, errorName: string, jobs: number, highestAttempt: number,
@@ -40,12 +39,12 @@ export function retrying(group) {
   const mixed = jobs > 1 && facts.length > 1;
   const who = (jobs === 1 && 'It') || (mixed && 'One job') || (Math.max(highestAttempt, postponements) > 1 && 'The worst job') || 'Each job';
   return {
-    after: html`<br /><${ErrorText} ...${group} />`,
-    details: html`Since <${Time} at=${firstAt} />. ${who} has ${facts.join(mixed ? ', and one has ' : ' and ')} so far.${
+    after: html` – <${ErrorText} ...${group} />`,
+    facts: html`Since <${Time} at=${firstAt} />. ${who} has ${facts.join(mixed ? ', and one has ' : ' and ')} so far.${
       nextAttemptAt && html` The next attempt starts at <${Time} at=${nextAttemptAt} />.`} <${JobLink} id=${latestJob}>Latest ${highestAttempt > 0 ? 'failure' : 'postponement'}<//>`,
     figure: highestAttempt > 0 && html`<${FailedAttempts} values=${failedAttempts} />`,
-    buttons: html`<a class="button" href=${link('jobs', null, filter)}>View</a>
-      <${BulkButton} action="run-now" label="Retry all now…" primary filter=${filter} />`,
+    jobs: filter,
+    retry: html`<${BulkButton} action="run-now" label="Retry all now…" filter=${filter} />`,
   };
 }
 

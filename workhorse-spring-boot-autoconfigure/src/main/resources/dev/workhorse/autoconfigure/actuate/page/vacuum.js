@@ -6,9 +6,8 @@ import { Time } from './parts.js';
 /**
  * Returns the parts of an entry for the overview.
  * @param {{ description: string, since: string }} blocker
- * @param {string} nextStep
  */
-export const vacuumHeldBack = ({ description, since }, nextStep) => ({
+export const vacuumHeldBack = ({ description, since }) => ({
   after: html` since <${Time} at=${since} /> – by ${description}`,
-  details: `The job tables keep their dead rows and grow. ${nextStep}`,
+  facts: 'The job tables keep their dead rows and grow.',
 });

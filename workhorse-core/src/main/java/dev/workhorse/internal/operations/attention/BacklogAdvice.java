@@ -1,0 +1,153 @@
+package dev.workhorse.internal.operations.attention;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+
+import dev.workhorse.internal.operations.attention.Culprit.Dimension;
+import dev.workhorse.internal.operations.attention.Culprit.Measure;
+import dev.workhorse.internal.operations.shares.QueueShares;
+import dev.workhorse.internal.operations.shares.Share;
+import dev.workhorse.internal.operations.shares.Shares;
+import dev.workhorse.operations.JobHold;
+import dev.workhorse.operations.QueueLimits;
+import dev.workhorse.operations.QueueTuning;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Names the culprit of a late queue whose jobs still run, and chooses the step that fits.
+ * A limit is briefly free between two claims, so the choice rests on the settings and the
+ * backlog where it can. The advice then holds still while its cause does.
+ */
+final class BacklogAdvice {
+
+	/**
+	 * A key or type hogs the slots if its share of them exceeds its share of the backlog
+	 * by this much, which means that its jobs are slower than the others.
+	 */
+	private static final double MIN_EXCESS_OF_SLOTS = 1.0 / 3;
+
+	/**
+	 * A limit per key holds back everybody, instead of protecting them, once the backlog
+	 * is this many times as large as that of any key.
+	 */
+	private static final int MANY_KEYS = 4;
+
+	private final QueueShares shares;
+
+	private final QueueTuning tuning;
+
+	private final QueueLimits limits;
+
+	private final Backlog backlog;
+
+	private final List<JobHold> holds;
+
+	/**
+	 * Create the advice for one queue.
+	 * @param holds why its first ready job is blocked at this moment
+	 */
+	BacklogAdvice(QueueShares shares, QueueTuning tuning, Backlog backlog, List<JobHold> holds) {
+		this.shares = shares;
+		this.tuning = tuning;
+		this.limits = tuning.effective();
+		this.backlog = backlog;
+		this.holds = holds;
+	}
+
+	Optional<Culprit> culprit() {
+		return culprit(Dimension.KEY).or(() -> culprit(Dimension.TYPE));
+	}
+
+	// Slow jobs come first, because the largest backlog may belong to their victim.
+	private Optional<Culprit> culprit(Dimension dimension) {
+		return Culprit.find(dimension, Measure.SLOTS, this.shares.running())
+			.filter(this::hogsSlots)
+			.or(() -> Culprit.find(dimension, Measure.BACKLOG, this.shares.ready()));
+	}
+
+	private boolean hogsSlots(Culprit culprit) {
+		long ready = culprit.dimension()
+			.of(this.shares.ready())
+			.stream()
+			.filter((share) -> share.name().equals(culprit.share().name()))
+			.mapToLong(Share::jobs)
+			.sum();
+		return culprit.share().jobs() > this.backlog.suggestedLimitPerKey()
+				&& culprit.fraction() - (double) ready / this.shares.ready().jobs() >= MIN_EXCESS_OF_SLOTS;
+	}
+
+	Advice advice() {
+		Optional<Culprit> key = culprit(Dimension.KEY);
+		if (key.isPresent()) {
+			return (!keysTakeTurns() || key.get().measure() == Measure.SLOTS)
+					? NextStep.TAKE_TURNS.advice(this.backlog.suggestedLimitPerKey()) : keepLimitPerKey();
+		}
+		if (isHeldBy("rate-limit-per-key")) {
+			return (manyKeysWait()) ? raiseRate("rate-limit-per-key", this.limits.ratePerKey()) : keepLimitPerKey();
+		}
+		if (limitPerKeyLeavesSlotsIdle()) {
+			return (manyKeysWait() && !this.tuning.isOrdered())
+					? NextStep.LIMIT_REACHED.advice("concurrency-per-key", limitPerKey()) : keepLimitPerKey();
+		}
+		return culprit(Dimension.TYPE)
+			.filter((type) -> type.measure() == Measure.SLOTS || type.sample().typeCount() > 1)
+			.map((type) -> NextStep.FLOODING_TYPE.advice(type.share().name()))
+			.orElseGet(this::addCapacity);
+	}
+
+	private Advice addCapacity() {
+		if (isHeldBy("rate-limit")) {
+			return raiseRate("rate-limit", this.limits.rate());
+		}
+		return (Objects.equals(this.limits.totalConcurrency(), this.backlog.slots()))
+				? NextStep.LIMIT_REACHED.advice("total-concurrency", this.backlog.slots()) : NextStep.LATE.advice();
+	}
+
+	private Advice keepLimitPerKey() {
+		if (this.tuning.isOrdered()) {
+			return NextStep.KEY_AT_LIMIT.advice().because("It is ordered, so each key runs one job at a time.");
+		}
+		List<String> limits = new ArrayList<>();
+		Optional.ofNullable(limitPerKey()).ifPresent((limit) -> limits.add("concurrency-per-key of " + limit));
+		Optional.ofNullable(this.limits.ratePerKey())
+			.ifPresent((rate) -> limits.add("rate-limit-per-key of " + rate.starts()));
+		return NextStep.KEY_AT_LIMIT.advice()
+			.because("Other keys are protected by its " + String.join(" and ", limits) + ".");
+	}
+
+	// The rate is null if it was removed after the holds were read.
+	private static Advice raiseRate(String name, QueueLimits.@Nullable Rate rate) {
+		return (rate != null)
+				? NextStep.RATE_USED_UP.advice(name, rate.starts(),
+						rate.period().toString().substring("PT".length()).toLowerCase(Locale.ROOT))
+				: NextStep.LATE.advice();
+	}
+
+	private boolean keysTakeTurns() {
+		return limitPerKey() != null || this.limits.ratePerKey() != null;
+	}
+
+	private @Nullable Integer limitPerKey() {
+		return (this.tuning.isOrdered()) ? Integer.valueOf(1) : this.limits.concurrencyPerKey();
+	}
+
+	private boolean limitPerKeyLeavesSlotsIdle() {
+		Integer limit = limitPerKey();
+		Shares ready = this.shares.ready();
+		return limit != null && 2 * ready.jobsWithKey() > ready.jobs() && !isHeldBy("rate-limit")
+				&& Math.max(limit * ready.keyCount(), this.shares.running().jobs()) < this.backlog.slots();
+	}
+
+	private boolean manyKeysWait() {
+		Shares ready = this.shares.ready();
+		return ready.keys().stream().allMatch((key) -> MANY_KEYS * key.jobs() <= ready.jobsWithKey());
+	}
+
+	private boolean isHeldBy(String kind) {
+		return this.holds.stream().anyMatch((hold) -> hold.kind().equals(kind));
+	}
+
+}

@@ -1,0 +1,128 @@
+package dev.workhorse.internal.operations.attention;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+import dev.workhorse.internal.operations.shares.JobShares;
+import dev.workhorse.internal.operations.shares.QueueShares;
+import dev.workhorse.internal.operations.shares.Share;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.JobHold;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.QueueLimits;
+import dev.workhorse.operations.QueueTuning;
+import dev.workhorse.operations.UnhandledType;
+import dev.workhorse.operations.WorkerNode;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Explains the late queues whose handlers do not hang: whether their jobs still run, who
+ * has most of them, and when they will be done.
+ */
+final class LateBacklogs {
+
+	private static final SqlStatement FIND_LATEST_SUCCESS = SqlStatement.load(LateBacklogs.class,
+			"find-latest-success.sql");
+
+	private static final SqlStatement FIND_RETRYING_JOB = SqlStatement.load(LateBacklogs.class,
+			"find-retrying-job.sql");
+
+	private static final int MAX_SUCCESSES_SCANNED = 500;
+
+	/**
+	 * The holds of a job that only waits for its turn.
+	 */
+	private static final Set<String> LIMITS = Set.of("concurrency", "total-concurrency", "rate-limit",
+			"rate-limit-per-key", "ordered");
+
+	private final CallerTransaction transaction;
+
+	private final Jobs jobs;
+
+	private final Instant now;
+
+	private final Map<String, QueueShares> sharesByQueue;
+
+	private final BacklogPace pace;
+
+	private final List<WorkerNode> nodes;
+
+	LateBacklogs(CallerTransaction transaction, Jobs jobs, Collection<String> queues, List<UnhandledType> unhandled,
+			Instant now) {
+		this.transaction = transaction;
+		this.jobs = jobs;
+		this.now = now;
+		this.sharesByQueue = new JobShares(transaction).ofQueues(queues, unhandled);
+		this.pace = new BacklogPace(transaction, queues);
+		this.nodes = jobs.workers();
+	}
+
+	/**
+	 * Create the issue of a late queue.
+	 * @param holds why its first ready job is blocked
+	 */
+	FoundIssue issue(String queue, Instant since, List<JobHold> holds) {
+		FoundIssue issue = FoundIssue.warning("late", queue + " is late", NextStep.LATE.advice())
+			.withSource(LateCause.of(false, holds));
+		QueueShares shares = this.sharesByQueue.get(queue);
+		if (shares == null) {
+			return issue;
+		}
+		Optional<JobHold> order = holds.stream().filter(this::waitsForAStoppedJob).findFirst();
+		if (order.isPresent()) {
+			JobHold hold = order.get();
+			Share first = new Share(Objects.requireNonNull(hold.concurrencyKey()), 1,
+					Objects.requireNonNull(hold.jobId()), queue);
+			return issue.withAdvice(NextStep.ORDERED.advice(first.jobId()))
+				.withSource(new Culprit(Culprit.Dimension.KEY, Culprit.Measure.ORDER, first, shares.ready()));
+		}
+		if (holds.isEmpty() && shares.running().jobs() == 0 && !hasJustSucceeded(queue)) {
+			return issue.withAdvice(NextStep.STALLED.advice().because("None of its jobs runs."));
+		}
+		QueueTuning tuning = this.jobs.limits(queue);
+		Backlog backlog = new Backlog(this.pace.growthPerMinute(queue, since),
+				shares.ready().keyCount() + shares.running().keyCount() > 0, slots(queue, tuning.effective()));
+		BacklogAdvice advice = new BacklogAdvice(shares, tuning, backlog, holds);
+		return issue.withAdvice(advice.advice()).withSource(backlog).withSource(advice.culprit().orElse(null));
+	}
+
+	// A key that merely has many jobs waits for another one at each look. A job that
+	// has failed before stays the cause while its next attempt runs.
+	private boolean waitsForAStoppedJob(JobHold hold) {
+		UUID first = hold.jobId();
+		if (!hold.kind().equals("ordered") || first == null) {
+			return false;
+		}
+		return this.jobs.holds(List.of(first))
+			.getOrDefault(first, List.of())
+			.stream()
+			.anyMatch((its) -> !LIMITS.contains(its.kind()))
+				|| !this.transaction
+					.query(FIND_RETRYING_JOB, new MapSqlParameterSource("job_id", first), (row, index) -> true)
+					.isEmpty();
+	}
+
+	// Between two claims of quick jobs, none is running.
+	private boolean hasJustSucceeded(String queue) {
+		MapSqlParameterSource values = new MapSqlParameterSource("queue", queue)
+			.addValue("since", SqlValues.utc(this.now.minus(QueueIssues.LATE_AFTER)))
+			.addValue("max_scanned", MAX_SUCCESSES_SCANNED);
+		return !this.transaction.queryMany(FIND_LATEST_SUCCESS, values, (row, index) -> true).isEmpty();
+	}
+
+	private int slots(String queue, QueueLimits limits) {
+		long serving = this.nodes.stream().filter((node) -> node.alive() && node.queues().contains(queue)).count();
+		return (int) Math.min(serving * Objects.requireNonNullElse(limits.concurrency(), 0),
+				Objects.requireNonNullElse(limits.totalConcurrency(), Integer.MAX_VALUE));
+	}
+
+}

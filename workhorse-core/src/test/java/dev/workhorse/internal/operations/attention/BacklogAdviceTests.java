@@ -1,0 +1,68 @@
+package dev.workhorse.internal.operations.attention;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import dev.workhorse.internal.operations.shares.QueueShares;
+import dev.workhorse.internal.operations.shares.Share;
+import dev.workhorse.internal.operations.shares.Shares;
+import dev.workhorse.operations.QueueLimits;
+import dev.workhorse.operations.QueueTuning;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link BacklogAdvice}, in a queue with 16 slots and one job type.
+ */
+class BacklogAdviceTests {
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', useHeadersInDisplayName = true, textBlock = """
+			case                       | ready           | running         | limit | culprit | step
+			flood                      | a:900 b:20      | a:16            |       | a       | TAKE_TURNS
+			flood before any victim    | a:900           | a:16            |       | a       | TAKE_TURNS
+			flood under a limit        | a:900           | a:8             | 8     | a       | KEY_AT_LIMIT
+			the same between claims    | a:900 b:1       | a:7 b:2         | 8     | a       | KEY_AT_LIMIT
+			flood that takes turns     | a:900           | a:16            | 16    | a       | KEY_AT_LIMIT
+			two floods under a limit   | a:500 b:450     | a:2 b:2         | 2     |         | KEY_AT_LIMIT
+			a few jobs under a limit   | a:3             | a:2             | 2     |         | KEY_AT_LIMIT
+			slow key, large victim     | a:700 b:100     | b:15 a:1        |       | b       | TAKE_TURNS
+			slow key, loose limit      | a:700 b:100     | b:15 a:1        | 16    | b       | TAKE_TURNS
+			slow key after the remedy  | a:700 b:100     | b:8 a:1         | 8     | a       | KEY_AT_LIMIT
+			two equal keys             | a:550 b:450     | a:12 b:4        |       |         | LATE
+			too few jobs to blame      | a:9             | b:8 c:8         |       |         | LATE
+			all keys at a tight limit  | a:9 b:9 c:9 d:9 | a:1 b:1 c:1     | 1     |         | LIMIT_REACHED
+			all keys, and no idle slot | a:9 b:9 c:9 d:9 | a:4 b:4 c:4 d:3 | 4     |         | LATE
+			""")
+	void stepFitsTheCulprit(String name, String ready, String running, Integer limit, String culprit, NextStep step) {
+		QueueLimits limits = (limit != null) ? QueueLimits.none().withConcurrencyPerKey(limit) : QueueLimits.none();
+		BacklogAdvice advice = new BacklogAdvice(new QueueShares(shares(ready), shares(running)),
+				new Tuning(limits, false, QueueLimits.none(), limits, List.of()), new Backlog(null, true, 16),
+				List.of());
+		assertThat(advice.advice().kind()).as(name).isEqualTo(step);
+		assertThat(advice.culprit()
+			.filter((found) -> found.dimension() == Culprit.Dimension.KEY)
+			.map((key) -> key.share().name())).isEqualTo(Optional.ofNullable(culprit));
+	}
+
+	private static Shares shares(String byKey) {
+		List<Share> keys = Stream.of(byKey.split(" "))
+			.map((share) -> share(share.substring(0, 1), Long.parseLong(share.substring(2))))
+			.toList();
+		long jobs = keys.stream().mapToLong(Share::jobs).sum();
+		return new Shares(jobs, false, List.of(share("import", jobs)), keys, List.of(), 1, keys.size(), jobs);
+	}
+
+	private static Share share(String name, long jobs) {
+		return new Share(name, jobs, UUID.randomUUID(), "default");
+	}
+
+	private record Tuning(QueueLimits configured, boolean isOrdered, QueueLimits override, QueueLimits effective,
+			List<QueueTuning.Change> changes) implements QueueTuning {
+	}
+
+}

@@ -1,0 +1,191 @@
+package dev.workhorse.internal.operations.attention;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.UUID;
+import java.util.concurrent.Semaphore;
+
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.EnqueueRequest;
+import dev.workhorse.RetryPolicy;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.shares.Share;
+import dev.workhorse.internal.operations.shares.Shares;
+import dev.workhorse.internal.worker.dispatch.QueueDispatcher;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.Issue;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.QueuePart;
+import dev.workhorse.runtime.Workhorse;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+/**
+ * The culprit and the pace of a late queue, whose jobs each end when the test says so.
+ */
+class BacklogsIntegrationTests extends AbstractFleetTests {
+
+	private static final Duration MINUTE = Duration.ofMinutes(1);
+
+	private static final EnqueueOptions.Schedulable GLOBEX = EnqueueOptions.defaults().concurrencyKey("globex");
+
+	private static final EnqueueOptions.Schedulable ACME = EnqueueOptions.defaults().concurrencyKey("acme");
+
+	private final Semaphore mayEnd = new Semaphore(0);
+
+	private final HandlerDefinition imports = handler("import", (value, job) -> {
+		if (value.equals("fails once") && job.attempt() == 1) {
+			throw new IllegalStateException("The provider is down");
+		}
+		return this.fleet.blockIn(() -> {
+			this.mayEnd.acquire();
+			return value;
+		});
+	}).retryPolicy(RetryPolicy.fixed(MINUTE));
+
+	@BeforeEach
+	void importsTakeLong() {
+		this.database.jdbc()
+			.update("insert into workhorse.longest_run (type, run_ms, noted_at) values ('import', 3600000, workhorse.clock())");
+	}
+
+	@Test
+	void sampleOfALongBacklogFindsTheVictimsAtItsEnd() {
+		for (int i = 0; i < 6; i++) {
+			enqueue(this.web, "import", 1_000, GLOBEX);
+		}
+		this.database.clock().advance(MINUTE);
+		enqueue(this.web, "import", 3, ACME);
+		enqueue(this.web, "import", 2, EnqueueOptions.defaults());
+		start();
+		Culprit culprit = late().details(Culprit.class).orElseThrow();
+		assertThat(culprit.sample().keys()).extracting(Share::name, Share::jobs)
+			.containsExactly(tuple("globex", 4_995L), tuple("acme", 3L));
+		assertThat(culprit.sample()).returns(5_000L, Shares::jobs).returns(true, Shares::capped);
+	}
+
+	@Test
+	void pausedAndUnhandledJobsAreNotBlamed() {
+		enqueue(this.web, "import", 20, ACME);
+		start();
+		enqueue(this.web, "import", 100, GLOBEX);
+		enqueue(this.web, "unknown", 100, EnqueueOptions.defaults().concurrencyKey("initech"));
+		this.web.jobs().partPauses().pause(QueuePart.ofKey("default", "globex"), new Audit("ada", "flood"));
+		this.fleet.jump(MINUTE);
+		assertThat(late().details(Culprit.class).orElseThrow().sample().keys()).extracting(Share::name)
+			.containsExactly("acme");
+	}
+
+	@Test
+	void keyIsInNothingThatAnApplicationCanLog() {
+		enqueue(this.web, "import", 20, GLOBEX);
+		start();
+		this.fleet.jump(MINUTE);
+		Issue late = late();
+		assertThat(late.details(Object.class)).isEmpty();
+		assertThat(late + late.summary() + late.nextStep() + late.details(Culprit.class).orElseThrow())
+			.doesNotContain("globex");
+	}
+
+	@Test
+	void burstIsNotGrowthAndThenDrains() {
+		Workhorse node = start();
+		enqueue(node, "import", 200, GLOBEX);
+		this.fleet.work();
+		endMinute();
+		assertThat(growth()).isNull();
+
+		endJobs(30);
+		enqueue(node, "import", 10, ACME);
+		endMinute();
+		assertThat(growth()).isEqualTo(-20);
+
+		enqueue(node, "import", 120, GLOBEX);
+		endMinute();
+		assertThat(growth()).isEqualTo(120);
+	}
+
+	@Test
+	void jobsThatBecomeDueWithoutARequestAreGrowth() {
+		enqueue(this.web, "import", 20, GLOBEX);
+		enqueue(this.web, "import", 50, GLOBEX.delay(MINUTE));
+		start();
+		endMinute();
+		endJobs(10);
+		endMinute();
+		assertThat(growth()).isEqualTo(40);
+	}
+
+	@Test
+	void queueIsNotStalledBetweenTwoClaims() {
+		enqueue(this.web, "import", 20, GLOBEX);
+		start();
+		this.fleet.jump(MINUTE);
+		this.fleet.kill(QueueDispatcher.class);
+		endJobs(2);
+		assertThat(step()).isEqualTo(NextStep.TAKE_TURNS);
+		this.fleet.jump(MINUTE);
+		assertThat(step()).isEqualTo(NextStep.STALLED);
+	}
+
+	@Test
+	void firstJobOfAnOrderedKeyIsTheCauseUntilItSucceeds() {
+		UUID first = this.web.queue().enqueue("import", "fails once", GLOBEX);
+		enqueue(this.web, "import", 20, GLOBEX);
+		this.fleet.start(this.database.builder().ordered("default").handler(this.imports));
+		this.fleet.pass(Duration.ofSeconds(20));
+		assertThat(late().details(Culprit.class).orElseThrow().share()).returns(first, Share::jobId)
+			.returns("globex", Share::name);
+
+		this.fleet.jump(MINUTE.multipliedBy(2));
+		this.fleet.workUntil(() -> this.web.jobs().find(first).orElseThrow().state() == JobState.RUNNING);
+		assertThat(step()).isEqualTo(NextStep.ORDERED);
+		endJobs(1);
+		assertThat(step()).isEqualTo(NextStep.KEY_AT_LIMIT);
+	}
+
+	// The total limit keeps the node from claiming ahead.
+	private Workhorse start() {
+		Workhorse node = this.fleet.start(this.database.builder().limitTotal("default", 2).handler(this.imports));
+		this.fleet.work();
+		return node;
+	}
+
+	private static void enqueue(Workhorse node, String type, int jobs, EnqueueOptions options) {
+		node.queue().enqueueAll(Collections.nCopies(jobs, new EnqueueRequest(type, "x", options)));
+	}
+
+	private void endJobs(int jobs) {
+		long expected = succeeded("import") + jobs;
+		this.mayEnd.release(jobs);
+		this.fleet.workUntil(() -> succeeded("import") == expected);
+	}
+
+	// Nodes also store their counts when a real minute ends, and book them on the minute
+	// of 30 seconds ago. So everything happens in the second half of a minute.
+	@BeforeEach
+	void enterSecondHalfOfTheMinute() {
+		this.database.clock().advance(Duration.ofSeconds(35));
+	}
+
+	private void endMinute() {
+		this.fleet.storeFigures();
+		this.fleet.jump(Duration.ofSeconds(50));
+	}
+
+	private Issue late() {
+		return this.fleet.issues().stream().filter((issue) -> issue.kind().equals("late")).findFirst().orElseThrow();
+	}
+
+	private Double growth() {
+		return late().details(Backlog.class).orElseThrow().growthPerMinute();
+	}
+
+	private NextStep step() {
+		return late().details(Advice.class).orElseThrow().kind();
+	}
+
+}

@@ -1,0 +1,76 @@
+package dev.workhorse.autoconfigure.actuate;
+
+import java.util.List;
+import java.util.function.Predicate;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.workhorse.internal.operations.attention.Advice;
+import dev.workhorse.internal.operations.attention.NextStep;
+import dev.workhorse.operations.Issue;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.testsupport.Polling;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Reads an issue on the overview, and uses its buttons.
+ */
+final class IssueEntries {
+
+	private final PageFixture page;
+
+	private String step;
+
+	IssueEntries(PageFixture page) {
+		this.page = page;
+	}
+
+	/**
+	 * Wait for an issue, open the overview, and return the step that it shows unfolded.
+	 */
+	String read(String kind, NextStep step, Object... arguments) throws Exception {
+		Predicate<Issue> expected = (issue) -> issue.kind().equals(kind)
+				&& issue.nextStep().endsWith(step.text(arguments));
+		List<Issue> issues = Polling.await("the issue with " + step)
+			.until(() -> this.page.bean(Jobs.class).issues().items(), (found) -> found.stream().anyMatch(expected));
+		this.step = issues.stream()
+			.filter(expected)
+			.findFirst()
+			.orElseThrow()
+			.details(Advice.class)
+			.orElseThrow()
+			.step();
+		this.page.open("overview").awaitText(this.step);
+		return this.step;
+	}
+
+	String text() throws Exception {
+		return ofEntries("[0].innerText").asText();
+	}
+
+	/**
+	 * Return the labels of the buttons that have another colour than the list.
+	 */
+	String strongestButton() throws Exception {
+		return ofEntries(
+				"""
+						.flatMap((issue) => [...issue.querySelectorAll('.buttons > *')])
+						.filter((button) => getComputedStyle(button).backgroundColor !== getComputedStyle(button.closest('ul')).backgroundColor)
+						.map((button) => button.innerText).join()""")
+			.asText();
+	}
+
+	void choose(String button) throws Exception {
+		assertThat(ofEntries("""
+				.flatMap((issue) => [...issue.querySelectorAll('.button, button')])
+				.some((button) => button.innerText.startsWith(`%s`) && (button.click(), true))""".formatted(button))
+			.asBoolean()).as(button).isTrue();
+	}
+
+	private JsonNode ofEntries(String script) throws Exception {
+		return this.page.browser()
+			.run("[...document.querySelectorAll('.issues > li')].filter((issue) => issue.innerText.includes(`%s`))%s"
+				.formatted(this.step, script));
+	}
+
+}
