@@ -17,6 +17,7 @@ import dev.workhorse.Queue;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.loop.SharedThreads;
+import dev.workhorse.internal.operations.capacity.QueueCapacities;
 import dev.workhorse.internal.operations.query.FailingTypes;
 import dev.workhorse.internal.operations.shares.JobShares;
 import dev.workhorse.internal.operations.start.JobStarts;
@@ -50,6 +51,7 @@ public final class Workhorse {
 	static {
 		Workloads.register((workhorse) -> ((Workhorse) workhorse).workloads);
 		NodeSetups.register((workhorse) -> ((Workhorse) workhorse).nodeSetups);
+		QueueCapacities.register((workhorse) -> ((Workhorse) workhorse).stores.current().queueCapacities());
 		FailingTypes.register((workhorse) -> ((Workhorse) workhorse).stores.current().failingTypes());
 		JobStarts.register((workhorse) -> ((Workhorse) workhorse).stores.current().jobStarts());
 		JobShares.register((workhorse) -> ((Workhorse) workhorse).stores.current().jobShares());

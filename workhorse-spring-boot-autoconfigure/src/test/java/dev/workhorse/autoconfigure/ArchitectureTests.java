@@ -26,12 +26,13 @@ class ArchitectureTests {
 		.dependOnClassesThat(Predicates.resideInAPackage("dev.workhorse.internal..")
 			.and(Predicates.resideOutsideOfPackages("dev.workhorse.internal.handler",
 					"dev.workhorse.internal.validation", "dev.workhorse.internal.legacy",
-					"dev.workhorse.internal.setup", "dev.workhorse.internal.operations.start",
-					"dev.workhorse.internal.operations.shares", "dev.workhorse.internal.operations.workload"))
+					"dev.workhorse.internal.setup", "dev.workhorse.internal.operations.capacity",
+					"dev.workhorse.internal.operations.start", "dev.workhorse.internal.operations.shares",
+					"dev.workhorse.internal.operations.workload"))
 			.and(DescribedPredicate.not(Predicates.belongToAnyOf(SharedThreads.class, HandlerInterrupts.class,
 					OperatorCalls.class, ConnectionReserve.class, FailingTypes.class))))
 		.because(
-				"what the starter can do, an application without Spring Boot must be able to do; only the rules for a handler's transaction are shared with @Transactional, the list of violations with @Valid, the spellings of stored JSON with Jackson 3, the set-up warnings and the shares of jobs with the page, the interrupts of handlers with the watchdog, the facts about failing types with the meters, the spare connections with the endpoint, and the way to create a thread");
+				"what the starter can do, an application without Spring Boot must be able to do; only the rules for a handler's transaction are shared with @Transactional, the list of violations with @Valid, the spellings of stored JSON with Jackson 3, the set-up warnings, the slots of queues and the shares of jobs with the page, the interrupts of handlers with the watchdog, the facts about failing types with the meters, the spare connections with the endpoint, and the way to create a thread");
 
 	@ArchTest
 	static final ArchRule packagesHaveNoCycles = slices().matching("dev.workhorse.(**)").should().beFreeOfCycles();

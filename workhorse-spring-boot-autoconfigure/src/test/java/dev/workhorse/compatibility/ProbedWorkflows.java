@@ -63,6 +63,7 @@ class ProbedWorkflows {
 		createLinks();
 		createIncidents();
 		createFailures();
+		add("backlog", JobState.READY, "good", EnqueueOptions.defaults().concurrencyKey("acme").queue("unserved"));
 		add("keyed", JobState.SCHEDULED, "good", EnqueueOptions.defaults().concurrencyKey("acme").delay(DAY));
 		return this.ids;
 	}

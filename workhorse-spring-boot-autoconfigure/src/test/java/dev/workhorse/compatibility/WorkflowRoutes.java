@@ -89,6 +89,8 @@ final class WorkflowRoutes {
 		assertThat(this.responses.act(path, "pause", part).has("runningJobIds")).isTrue();
 		this.responses.act(path, "pause", Map.of("type", "logging"));
 		assertThat(get("part-pauses?size=1").has("next")).isTrue();
+		assertThat(get("queue-usage").findValues("keyOf")).isNotEmpty();
+		assertThat(get("queue-usage?size=1&nameContains=e").has("next")).isTrue();
 		for (JsonNode pause : get("part-pauses").path("items")) {
 			if (pause.path("queue").asString().equals("default")) {
 				this.responses.act(path, "resume", Map.of("pauseId", pause.path("id").asString()));

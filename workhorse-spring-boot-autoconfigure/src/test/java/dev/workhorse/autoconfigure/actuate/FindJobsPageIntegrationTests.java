@@ -109,7 +109,7 @@ class FindJobsPageIntegrationTests {
 		browser.click("Jobs");
 		browser.awaitText("waiting to run");
 		clickWithMouse(browser, "document.querySelector('[name=q]')");
-		assertThat(browser.awaitText("Queues")).contains("archive.yearly", "billing", "customer:acme");
+		assertThat(browser.awaitText("Tags")).contains("archive.yearly", "billing", "customer:acme");
 		page.inspect("suggestions");
 		clickWithMouse(browser,
 				"[...document.querySelectorAll('[role=option]')].find((one) => one.innerText === 'invoice.send')");
@@ -192,7 +192,7 @@ class FindJobsPageIntegrationTests {
 		browser.awaitText("with a failure");
 		browser.click("Filters");
 		browser.fill("Search", "BILL");
-		browser.awaitText("Queues");
+		Polling.await("the suggestion").until(() -> texts(browser, "[role=option]"), List.of("billing")::equals);
 		press(browser, "ArrowDown");
 		Polling.await("the option").until(() -> texts(browser, "[aria-selected=true]"), List.of("billing")::equals);
 		press(browser, "Enter");

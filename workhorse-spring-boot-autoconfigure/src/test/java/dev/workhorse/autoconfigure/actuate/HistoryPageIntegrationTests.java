@@ -162,7 +162,7 @@ class HistoryPageIntegrationTests {
 	@Test
 	void wrongPeriodLeavesTheRestOfTheOverview() throws Exception {
 		Browser browser = page.open("overview?last=99");
-		assertThat(browser.awaitText("needs a unit")).contains("Queues");
+		assertThat(browser.awaitText("needs a unit")).contains("Requests in the last hour");
 		browser.click("Hour");
 		browser.awaitText("The last hour");
 		assertThat(browser.takeComplaints()).allMatch((complaint) -> complaint.contains("400"));

@@ -100,7 +100,7 @@ class NamesPageIntegrationTests {
 		browser.type("username", "grace");
 		browser.type("password", "hopper");
 		browser.click("Sign in");
-		browser.awaitText("Queues");
+		browser.awaitText("Requests in the last hour");
 	}
 
 	@AfterEach

@@ -18,6 +18,8 @@ import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.docs.TenantStores;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.QueueLimits;
 import dev.workhorse.recurring.Recurring;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
@@ -124,6 +126,28 @@ class StoresIntegrationTests {
 	}
 
 	@Test
+	void eachStoreShowsTheLimitsAndSharesOfItsOwnQueues() throws Exception {
+		Audit audit = new Audit("ada", "a test");
+		UUID job = workhorse.inStore("acme", () -> {
+			workhorse.jobs().overrideLimits("unserved", QueueLimits.none().withTotalConcurrency(77), audit);
+			return workhorse.queue()
+				.enqueue("export", 1, EnqueueOptions.defaults().queue("unserved").concurrencyKey("secret"));
+		});
+		try {
+			assertThat(get("workhorse/queue-usage?store=acme"))
+				.contains("\"totalConcurrency\":77", job.toString(), "******")
+				.doesNotContain("secret");
+			assertThat(get("workhorse/queue-usage?store=globex")).contains("slots").doesNotContain("unserved");
+			assertThat(get("workhorse/search?store=acme&keyOf=" + job)).contains("export")
+				.doesNotContain("secret", "plan.acme");
+			assertThat(get("workhorse/search?store=globex&keyOf=" + job)).contains("'keyOf' must be");
+		}
+		finally {
+			workhorse.inStore("acme", () -> workhorse.jobs().purge("unserved", audit));
+		}
+	}
+
+	@Test
 	void endpointNeedsAStoreAndStaysInIt() throws Exception {
 		assertThat(get("workhorse/jobs?store=acme")).contains("plan.acme").doesNotContain("plan.globex");
 		assertThat(get("workhorse/recurring-jobs?store=acme")).contains("report");
@@ -208,6 +232,8 @@ class StoresIntegrationTests {
 		assertThat(browser.awaitText("Total of 2 stores")).contains("stranger");
 		browser.click("globex");
 		browser.awaitText("Overview");
+		browser.click("Queues");
+		browser.awaitText("Limits…");
 		browser.click("Jobs");
 		assertThat(browser.awaitText("plan.globex")).doesNotContain("plan.acme");
 		browser.click("waiting to run");

@@ -173,7 +173,8 @@ class WorkhorsePageIntegrationTests {
 		this.queue.enqueue(HOSTILE + "?", 1, EnqueueOptions.defaults().queue(HOSTILE));
 		this.jobs.pause(HOSTILE, new Audit(HOSTILE, HOSTILE));
 		this.recurringJobs.put(HOSTILE, HOSTILE, null, Recurrence.cron("@daily"));
-		for (String view : new String[] { "", "jobs", "failed", "recurring", "keys", "nodes", "job/" + failed }) {
+		for (String view : new String[] { "", "queues", "jobs", "failed", "recurring", "keys", "nodes",
+				"job/" + failed }) {
 			browser.open(address(shop, view));
 			browser.awaitText(HOSTILE);
 			assertThat(browser.run("document.querySelectorAll('img, script:not([src])').length").asInt()).isZero();

@@ -13,6 +13,7 @@ import * as overview from './overview.js';
 import * as jobs from './jobs.js';
 import * as job from './job.js';
 import * as queue from './queue.js';
+import * as queues from './queues.js';
 import * as pauses from './pauses.js';
 import * as failed from './failed.js';
 import * as keys from './keys.js';
@@ -24,8 +25,8 @@ import * as workflows from './workflows.js';
 import * as workflow from './workflow.js';
 import { showsAllStores, store } from './store.js';
 
-const views = { overview, stores, jobs, job, queue, pauses, failed, workflows, workflow, recurring, signals, keys, nodes };
-const menu = { overview: 'Overview', jobs: 'Jobs', failed: 'Failed', workflows: 'Workflows', recurring: 'Recurring', signals: 'Signals', keys: 'Keys', nodes: 'Nodes' };
+const views = { overview, stores, jobs, job, queues, queue, pauses, failed, workflows, workflow, recurring, signals, keys, nodes };
+const menu = { overview: 'Overview', queues: 'Queues', jobs: 'Jobs', failed: 'Failed', workflows: 'Workflows', recurring: 'Recurring', signals: 'Signals', keys: 'Keys', nodes: 'Nodes' };
 
 /** These views can say that all is well, so they are never shown with old data. */
 const verdicts = [overview, stores];
@@ -150,7 +151,7 @@ function errorText(error, at) {
 }
 
 function Header({ view, at, failed, paused, setPaused }) {
-  const current = { job: 'jobs', queue: 'jobs', pauses: 'jobs', workflow: 'workflows' }[view] ?? view;
+  const current = { job: 'jobs', queue: 'queues', pauses: 'queues', workflow: 'workflows' }[view] ?? view;
   return html`
     <header>
       <strong>Workhorse</strong>

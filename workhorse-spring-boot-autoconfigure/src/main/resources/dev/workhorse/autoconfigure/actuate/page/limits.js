@@ -88,6 +88,23 @@ function OverrideForm({ queue, tuning, close }) {
     </form>`;
 }
 
+/** @param {{ queue: string, tuning: Tuning, label?: string, primary?: boolean }} props */
+export function ChangeLimits({ queue, tuning, label = 'Change limits…', primary }) {
+  const change = () => openDialog((close) => html`<${OverrideForm} queue=${queue} tuning=${tuning} close=${close} />`);
+  return mayAct && html`<button class=${primary ? 'primary' : ''} onClick=${change}>${label}</button>`;
+}
+
+/**
+ * Lists the limits in force. The slots already show the concurrency per node, so it appears only as an override.
+ * @param {Tuning} tuning
+ */
+export function LimitSummary({ effective, override, ordered }) {
+  const shown = LIMITS.filter(({ key }) => (key === 'concurrency' ? override : effective)[key] && !(ordered && key === 'concurrencyPerKey'));
+  return html`
+    ${ordered && html`<p>Each key in order</p>`}
+    ${shown.map((limit) => html`<p>${limit.label} ${describe(limit, effective)}${override[limit.key] && html` <mark>override</mark>`}</p>`)}`;
+}
+
 /** @param {{ queue: string, tuning: Tuning }} props */
 export function Limits({ queue, tuning }) {
   /** @type {{ name: string, cell: (limit: Limit) => unknown }[]} */
@@ -96,7 +113,6 @@ export function Limits({ queue, tuning }) {
     { name: 'configured', cell: (limit) => html`<${tuning.override[limit.key] ? 's' : 'span'}>${asConfigured(limit, tuning)}<//>` },
     { name: 'override', cell: (limit) => (tuning.override[limit.key] ? html`<mark>${describe(limit, tuning.override)}</mark>` : '–') },
   ];
-  const change = () => openDialog((close) => html`<${OverrideForm} queue=${queue} tuning=${tuning} close=${close} />`);
   const reset = (/** @type {object} */ audit) => post(`limits/${queue}`, { action: 'reset', ...audit }).then(() => `${queue} uses its configured limits again.`);
   return html`
     <div class="columns">
@@ -105,7 +121,7 @@ export function Limits({ queue, tuning }) {
         <${Table} label="Limits" columns=${columns} rows=${LIMITS} />
         ${tuning.ordered && html`<p class="hint">The jobs of each key run in order.</p>`}
         <div class="buttons">
-          ${mayAct && html`<button class="primary" onClick=${change}>Change limits…</button>`}
+          <${ChangeLimits} queue=${queue} tuning=${tuning} primary />
           ${Object.keys(tuning.override).length > 0 && html`
             <${Act} label="Reset…" title="Reset the limits of ${queue}?" text="All nodes return to their configuration." confirm="Reset" run=${reset} />`}
         </div>

@@ -11,7 +11,7 @@ import { link } from './route.js';
 /**
  * @typedef {{ id: string, queue: string, type?: string, concurrencyKey?: string, source: string, pausedAt: string, by: string,
  *   reason: string, until?: string, waitingJobs: number, capped: boolean }} PartPause
- * @typedef {{ items: PartPause[], total: number, next?: string }} Pauses
+ * @typedef {{ items: PartPause[], total: number, next?: string, byQueue: { queue: string, types: number, keys: number }[] }} Pauses
  * @typedef {Record<string, string | undefined>} Criteria
  */
 
@@ -93,6 +93,16 @@ export const PausedParts = ({ pauses }) => pauses && pauses.total > 0 && html`
     <${PauseTable} items=${pauses.items} />
     ${pauses.next && html`<p class="hint"><a href=${link('pauses', null, pauses.filter)}>Show all ${number(pauses.total)} pauses</a></p>`}
   </section>`;
+
+/**
+ * Says how many types and keys are paused in a queue, and leads to them.
+ * @param {{ queue: string, pauses?: Pauses }} props
+ */
+export function PausedPartsMark({ queue, pauses }) {
+  const { types = 0, keys = 0 } = pauses?.byQueue.find((counts) => counts.queue === queue) ?? {};
+  const parts = [types && many(types, 'type'), keys && many(keys, 'key')].filter(Boolean).join(' and ');
+  return parts && html` <a class="paused-parts" href=${link('pauses', null, { queue })}><mark>${parts} paused</mark></a>`;
+}
 
 export const title = () => 'Paused types and keys';
 

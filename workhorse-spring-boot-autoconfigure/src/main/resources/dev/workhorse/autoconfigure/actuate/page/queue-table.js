@@ -4,6 +4,7 @@ import { html } from './preact.js';
 import { Spark } from './chart.js';
 import { count, number, since } from './format.js';
 import { Table } from './parts.js';
+import { PausedPartsMark } from './pauses.js';
 import { link } from './route.js';
 
 /** @typedef {import('./queue.js').Queue & { overridden: boolean, readySince?: string }} Row */
@@ -11,12 +12,13 @@ import { link } from './route.js';
 /** @param {number[]} values */
 const sum = (values) => values.reduce((total, value) => total + value, 0);
 
-/** @param {{ queues: Row[], capped: boolean, activity: { queues: Record<string, { succeeded: number[] }> } }} props */
-export function Queues({ queues, capped, activity }) {
+/** @param {{ queues: Row[], capped: boolean, pauses?: unknown, activity: { queues: Record<string, { succeeded: number[] }> } }} props */
+export function Queues({ queues, capped, pauses, activity }) {
   /** @type {{ name: string, kind?: string, cell: (row: Row) => unknown }[]} */
   const columns = [
-    { name: 'queue', cell: ({ queue, paused, overridden }) => html`
-      <a href=${link('queue', queue)}>${queue}</a>${paused && ' (paused)'}${overridden && html` <mark>override</mark>`}` },
+    { name: 'queue', kind: 'queue-name', cell: ({ queue, paused, overridden }) => html`
+      <a href=${link('queue', queue)}>${queue}</a>${paused && ' (paused)'}${overridden && html` <mark>override</mark>`}
+      <${PausedPartsMark} queue=${queue} pauses=${pauses} />` },
     { name: 'running', kind: 'number', cell: ({ jobs }) => count(jobs.running) },
     { name: 'ready', kind: 'number', cell: ({ jobs }) => count(jobs.ready) },
     { name: 'retry later', kind: 'number wide', cell: ({ jobs }) => count(jobs.retrying) },

@@ -42,7 +42,7 @@ export function Pause({ queue }) {
 }
 
 /** An operator can take over a pause that would end by itself. @param {Queue} queue */
-const Controls = ({ queue, paused }) => html`
+export const Controls = ({ queue, paused }) => html`
   ${paused && html`<${Resume} queue=${queue} />`}
   ${(!paused || paused.until || paused.nextProbeAt) && html`<${Pause} queue=${queue} />`}`;
 
@@ -87,7 +87,7 @@ export function PausedJobs({ queue, error, ready }) {
 }
 
 /** @param {Queue} queue */
-const PauseNote = ({ paused }) => paused && html` Paused since <${Time} at=${paused.pausedAt} /> <${PauseDetails} ...${paused} />`;
+export const PauseNote = ({ paused }) => paused && html` Paused since <${Time} at=${paused.pausedAt} /> <${PauseDetails} ...${paused} />`;
 
 /** @param {Queue} queue */
 export const QueueSummary = (queue) => html`

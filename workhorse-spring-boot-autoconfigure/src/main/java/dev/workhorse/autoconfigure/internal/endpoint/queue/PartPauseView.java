@@ -4,12 +4,15 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-import dev.workhorse.Bounds;
 import dev.workhorse.autoconfigure.actuate.PageDescriptor;
 import dev.workhorse.autoconfigure.internal.endpoint.response.ConcurrencyKeys;
 import dev.workhorse.autoconfigure.internal.endpoint.response.Descriptors;
@@ -52,10 +55,7 @@ final class PartPauseView {
 	}
 
 	ExtendedDescriptor list(RouteRequest request) {
-		int size = request.pageSize();
-		if (size < 1 || size > Bounds.MAX_PAGE) {
-			throw Refusal.of(Parameters.PAGE_SIZE.name(), "must be 1 to " + Bounds.MAX_PAGE);
-		}
+		int size = request.boundedPageSize();
 		Cursor after = Cursor.parse(request.pageCursor());
 		Predicate<QueuePart> filter = filter(request);
 		List<PartPause> matching = this.jobs.partPauses()
@@ -63,13 +63,30 @@ final class PartPauseView {
 			.stream()
 			.filter((pause) -> filter.test(pause.part()))
 			.toList();
+		return page(matching, after, size, request.masker());
+	}
+
+	static ExtendedDescriptor latest(List<PartPause> pauses, int size, ValueMasker masker) {
+		return page(pauses, null, size, masker);
+	}
+
+	private static ExtendedDescriptor page(List<PartPause> matching, @Nullable Cursor after, int size,
+			ValueMasker masker) {
 		List<PartPause> rest = matching.stream()
 			.filter((pause) -> after == null || Cursor.LATEST_FIRST.compare(Cursor.of(pause), after) > 0)
 			.sorted(Comparator.comparing(Cursor::of, Cursor.LATEST_FIRST))
 			.toList();
-		List<Item> items = rest.stream().limit(size).map((pause) -> Item.of(pause, request.masker())).toList();
+		List<Item> items = rest.stream().limit(size).map((pause) -> Item.of(pause, masker)).toList();
 		String next = (rest.size() > size) ? Cursor.of(rest.get(size - 1)).text() : null;
-		return new ExtendedDescriptor(new PageDescriptor<>(items, next)).with("total", matching.size());
+		return new ExtendedDescriptor(new PageDescriptor<>(items, next)).with("total", matching.size())
+			.with("byQueue", countByQueue(matching));
+	}
+
+	private static List<PausedParts> countByQueue(List<PartPause> pauses) {
+		Map<String, List<QueuePart>> byQueue = pauses.stream()
+			.map(PartPause::part)
+			.collect(Collectors.groupingBy(QueuePart::queue, TreeMap::new, Collectors.toList()));
+		return byQueue.entrySet().stream().map((queue) -> PausedParts.of(queue.getKey(), queue.getValue())).toList();
 	}
 
 	private Predicate<QueuePart> filter(RouteRequest request) {
@@ -144,6 +161,19 @@ final class PartPauseView {
 
 		String text() {
 			return this.pausedAt + "_" + this.id;
+		}
+
+	}
+
+	/**
+	 * How many whole types, and how many keys, have a pause in a queue.
+	 */
+	private record PausedParts(String queue, long types, long keys) {
+
+		static PausedParts of(String queue, List<QueuePart> parts) {
+			long types = parts.stream().filter((part) -> part.concurrencyKey() == null).count();
+			long keys = parts.stream().map(QueuePart::concurrencyKey).filter(Objects::nonNull).distinct().count();
+			return new PausedParts(queue, types, keys);
 		}
 
 	}

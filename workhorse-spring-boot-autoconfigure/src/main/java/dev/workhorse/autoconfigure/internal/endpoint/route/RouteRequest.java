@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
+import dev.workhorse.Bounds;
 import dev.workhorse.operations.Audit;
 import org.jspecify.annotations.Nullable;
 
@@ -89,6 +90,17 @@ public final class RouteRequest {
 
 	public int pageSize() {
 		return get(Parameters.PAGE_SIZE, DEFAULT_PAGE_SIZE);
+	}
+
+	/**
+	 * Return the page size for a list that the endpoint cuts into pages itself.
+	 */
+	public int boundedPageSize() {
+		int size = pageSize();
+		if (size < 1 || size > Bounds.MAX_PAGE) {
+			throw Refusal.of(Parameters.PAGE_SIZE.name(), "must be 1 to " + Bounds.MAX_PAGE);
+		}
+		return size;
 	}
 
 	public String action() {
