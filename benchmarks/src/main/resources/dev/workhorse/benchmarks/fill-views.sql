@@ -3,6 +3,8 @@
 -- wait in the queue mail, 10 are being retried, 10 have failed, 2 wait for a signal, and the rest have succeeded. The
 -- first of them is the parent of 29 in 1,000, 14 are the last job of a schedule, and 70 hold a key. Twenty nodes serve
 -- all queues. The history has eight days of 200 types, whose times range from a millisecond to ten seconds.
+-- The queues mail and import are a day late. Of ten jobs in mail, nine have the concurrency key of one customer, and
+-- the tenth one of 997 others. The first 100 of them are running. The second member of the first group has a rare key.
 with size as (
   select jobs, jobs / 10 as members from (select cast(? as integer) as jobs) as given
 ),
@@ -18,7 +20,11 @@ seed as materialized (
       when role = 'signal' then 'order.approve'
       when share between 400 and 413 then 'report'
       else 'order.sync'
-    end as type
+    end as type,
+    case
+      when i = 2 then 'rare'
+      when share between 100 and 242 then case when i % 10 > 0 then 'flood' else 'customer-' || i % 997 end
+    end as concurrency_key
   from size
   cross join generate_series(0, jobs - 1) as i
   cross join lateral (
@@ -31,6 +37,7 @@ seed as materialized (
   cross join lateral (
     select case
       when place = 0 then 'held'
+      when i - 3 * (members + 1) between 100 and 199 then 'running'
       when batch = 1 or (batch = 2 and place > members / 2) or share between 100 and 242 then 'ready'
       when (batch = 3 and place > members * 97 / 100) or share between 300 and 309 then 'retrying'
       when (batch = 3 and place % 97 < 3) or share between 1 and 10 then 'failed'
@@ -50,11 +57,11 @@ error as (
 job as (
   insert into workhorse.job (
     id, queue, type, payload, priority, options, created_at, parent_id, child_name, key_hash, key_mode, key_scope,
-    key_preview, key_length, key_expires_at
+    key_preview, key_length, key_expires_at, concurrency_key
   )
   select
     id, queue, type, jsonb_build_object('order', 'A' || i || 'Z', 'text', repeat('x', 170)), 0,
-    '{"maxAttempts": "25", "retryPolicy": "polynomial"}', at, child.*, key.*
+    '{"maxAttempts": "25", "retryPolicy": "polynomial"}', at, child.*, key.*, concurrency_key
   from seed
   left join lateral (
     select (select id from seed where share = 0 order by i limit 1), 'part-' || i
@@ -64,14 +71,18 @@ job as (
   ) as key on share >= 930
 ),
 run as (
-  insert into workhorse.job_run (job_id, queue, type, state, priority, run_at, attempt, fence, suspended, after_id)
-  select id, queue, type, 'ready', 0, at, 0, 0, false, cast(null as uuid) from seed where role = 'ready'
+  insert into workhorse.job_run (
+    job_id, queue, type, state, priority, run_at, attempt, fence, suspended, after_id, concurrency_key
+  )
+  select id, queue, type, 'ready', 0, at, 0, 0, false, cast(null as uuid), concurrency_key from seed where role = 'ready'
   union all
-  select id, queue, type, 'scheduled', 0, now() + interval '1 day', 3, 3, false, null from seed where role = 'retrying'
+  select id, queue, type, 'scheduled', 0, now() + interval '1 day', 3, 3, false, null, null
+  from seed
+  where role = 'retrying'
   union all
-  select id, queue, type, 'waiting', 0, 'infinity', 1, 1, true, null from seed where role = 'signal'
+  select id, queue, type, 'waiting', 0, 'infinity', 1, 1, true, null, null from seed where role = 'signal'
   union all
-  select id, queue, type, 'waiting', 0, 'infinity', 0, 0, false, id from seed where role = 'held'
+  select id, queue, type, 'waiting', 0, 'infinity', 0, 0, false, id, null from seed where role = 'held'
 ),
 wait as (
   insert into workhorse.job_wait (job_id, name, seq, kind, fence, since, event, filter, emitted_from)
@@ -104,12 +115,23 @@ schedule as (
 ),
 node as (
   insert into workhorse.worker (
-    id, name, queues, types, max_attempts, cancelled_retention_ms, slots, started_at, alive_until
+    id, name, queues, types, max_attempts, cancelled_retention_ms, slots, started_at, alive_until, queue_limits
   )
   select
     gen_random_uuid(), 'node-' || node, '{default,mail,import}', (select array_agg(distinct type) from seed), '{}', '{}',
-    10, now(), now() + interval '9 days'
+    15, now(), now() + interval '9 days',
+    '{"default": {"concurrency": 5}, "mail": {"concurrency": 5}, "import": {"concurrency": 5}}'
   from generate_series(1, 20) as node
+  returning id, name
+),
+running as (
+  insert into workhorse.job_run (
+    job_id, queue, type, state, priority, run_at, attempt, fence, concurrency_key, worker, started_at, lease_until
+  )
+  select seed.id, queue, type, 'running', 0, at, 1, 1, concurrency_key, node.id, now(), now() + interval '9 days'
+  from seed
+  join node on node.name = 'node-' || i % 20 + 1
+  where role = 'running'
 ),
 history as (
   insert into workhorse.type_history (

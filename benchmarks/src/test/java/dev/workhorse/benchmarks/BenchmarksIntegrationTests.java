@@ -44,7 +44,7 @@ class BenchmarksIntegrationTests {
 	void viewsOfThePageCanBeLoaded() throws Exception {
 		try (BenchmarkDatabase database = new BenchmarkDatabase()) {
 			PageViews page = new PageViews(Workhorse.builder(database.pool(2)).build(), database.jdbc());
-			assertThatNoException().isThrownBy(() -> page.load(List.of("queues")));
+			assertThatNoException().isThrownBy(() -> page.load(List.of("queues", "queue-usage")));
 		}
 	}
 
