@@ -124,6 +124,15 @@ public final class CoreDatabase implements BeforeEachCallback, AfterAllCallback,
 		return this.clock;
 	}
 
+	/**
+	 * Stop the clock for the rest of a test that counts the statements of a request. On a
+	 * busy machine, an insert can take so long that it seems to have waited for its key,
+	 * which costs another statement.
+	 */
+	public void freezeClock() {
+		clock().freezeAt(clock().now());
+	}
+
 	public WorkhorseBuilder builder() {
 		return Workhorse.builder(dataSource()).codec(CODEC);
 	}

@@ -72,6 +72,7 @@ class EnqueueAllIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 10, 1_000 })
 	void numberOfStatementsDoesNotGrowWithTheBatch(int size) {
+		database.freezeClock();
 		StatementCounter counter = StatementCounter.on(database.dataSource());
 		Queue counted = Workhorse.builder(counter.dataSource()).build().queue();
 		// the first key of a node asks for the secret

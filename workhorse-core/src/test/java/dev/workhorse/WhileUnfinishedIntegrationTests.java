@@ -281,6 +281,7 @@ class WhileUnfinishedIntegrationTests {
 
 	@Test
 	void otherKeysStillTakeOneStatementThatDoesNotReadTheLiveJobs() {
+		database.freezeClock();
 		StatementCounter counter = StatementCounter.on(database.dataSource());
 		Queue counted = Workhorse.builder(counter.dataSource()).codec(CoreDatabase.CODEC).build().queue();
 		counted.enqueue("export", "a", EnqueueOptions.idempotencyKey(database.unique("warm-up")));

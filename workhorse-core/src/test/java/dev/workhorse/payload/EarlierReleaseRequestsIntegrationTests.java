@@ -105,6 +105,7 @@ class EarlierReleaseRequestsIntegrationTests {
 
 	@Test
 	void newDatabaseNeverLooksForOlderForms() {
+		fresh.freezeClock();
 		StatementCounter counter = StatementCounter.on(fresh.dataSource());
 		Queue queue = Workhorse.builder(counter.dataSource()).build().queue();
 		queue.enqueue(this.type, new Order(1));

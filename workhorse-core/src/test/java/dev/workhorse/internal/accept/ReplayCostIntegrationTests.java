@@ -51,6 +51,7 @@ class ReplayCostIntegrationTests {
 
 	@Test
 	void newKeyTakesOneStatementAndNoTransactionOfItsOwn() {
+		database.freezeClock();
 		queue.enqueue("type", 1, this.options);
 		assertThat(counter.sql()).singleElement().asString().contains("insert into workhorse.job");
 		assertThat(counter.commits()).isZero();
@@ -76,6 +77,7 @@ class ReplayCostIntegrationTests {
 
 	@Test
 	void joinedRequestIsNeitherCommittedNorRolledBack() {
+		database.freezeClock();
 		new TransactionTemplate(new DataSourceTransactionManager(counter.dataSource()))
 			.executeWithoutResult((status) -> {
 				counter.reset();
