@@ -17,11 +17,8 @@ import dev.workhorse.Queue;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.loop.SharedThreads;
-import dev.workhorse.internal.operations.capacity.QueueCapacities;
-import dev.workhorse.internal.operations.query.FailingTypes;
-import dev.workhorse.internal.operations.shares.JobShares;
+import dev.workhorse.internal.operations.reports.StoreReports;
 import dev.workhorse.internal.operations.start.JobStarts;
-import dev.workhorse.internal.operations.workload.Workloads;
 import dev.workhorse.internal.release.Release;
 import dev.workhorse.internal.schema.JobSchema;
 import dev.workhorse.internal.setup.NodeSetups;
@@ -49,12 +46,10 @@ public final class Workhorse {
 	private static final Logger logger = LoggerFactory.getLogger(Workhorse.class);
 
 	static {
-		Workloads.register((workhorse) -> ((Workhorse) workhorse).workloads);
+		StoreReports.register((workhorse) -> Optional.ofNullable(((Workhorse) workhorse).stores)
+			.map((stores) -> stores.current().reports()));
 		NodeSetups.register((workhorse) -> ((Workhorse) workhorse).nodeSetups);
-		QueueCapacities.register((workhorse) -> ((Workhorse) workhorse).stores.current().queueCapacities());
-		FailingTypes.register((workhorse) -> ((Workhorse) workhorse).stores.current().failingTypes());
 		JobStarts.register((workhorse) -> ((Workhorse) workhorse).stores.current().jobStarts());
-		JobShares.register((workhorse) -> ((Workhorse) workhorse).stores.current().jobShares());
 	}
 
 	private final Stores stores;
@@ -64,8 +59,6 @@ public final class Workhorse {
 	 * nodes have reported.
 	 */
 	private final NodeSetups nodeSetups;
-
-	private final Workloads workloads;
 
 	private final Queue queue;
 
@@ -101,7 +94,6 @@ public final class Workhorse {
 		this.stores = (settings.stores != null) ? new DeclaredStores(settings.stores, settings)
 				: new SingleStore(settings);
 		this.nodeSetups = new NodeSetups(settings.warnings, () -> this.stores.current().listNodeSetups());
-		this.workloads = new Workloads(() -> this.stores.current().callerTransaction());
 		this.workerSettingsForHandlers = configuration.workerSettingsForHandlers();
 		this.handlers = configuration.directlyAddedHandlers();
 		this.allHandlers = configuration.allHandlers();

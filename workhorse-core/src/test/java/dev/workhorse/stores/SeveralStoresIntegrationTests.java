@@ -31,7 +31,7 @@ import dev.workhorse.JobStoreException;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.Subscription;
 import dev.workhorse.internal.maintenance.Review;
-import dev.workhorse.internal.operations.workload.Workloads;
+import dev.workhorse.internal.operations.reports.StoreReports;
 import dev.workhorse.internal.schema.JobSchema;
 import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.internal.worker.Logs;
@@ -128,7 +128,7 @@ class SeveralStoresIntegrationTests {
 				.filter((each) -> each.types().contains(this.type))
 				.findFirst()
 				.orElseThrow();
-			return Workloads.of(node).orElseThrow().byNode().get(worker.id()).workload().succeeded();
+			return StoreReports.of(node).workloads().byNode().get(worker.id()).workload().succeeded();
 		};
 		Polling.await("the success").until(() -> node.inStore("c", successes) == 1);
 		assertThat(node.inStore("a", successes)).isZero();

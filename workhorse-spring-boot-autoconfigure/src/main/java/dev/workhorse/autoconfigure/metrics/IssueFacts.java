@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import dev.workhorse.internal.operations.query.FailingTypes;
 import dev.workhorse.internal.operations.query.FailingTypes.FailingType;
+import dev.workhorse.internal.operations.reports.StoreReports;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.PartPause;
 import dev.workhorse.operations.QueuePause;
@@ -32,7 +32,8 @@ record IssueFacts(List<Issue> issues, Map<String, List<FailingType>> failingType
 			.filter(IssueFacts::isFailedOrRetrying)
 			.map(Issue::type)
 			.collect(Collectors.toSet());
-		List<FailingType> failing = (types.isEmpty()) ? List.of() : FailingTypes.of(workhorse).measure(types);
+		List<FailingType> failing = (types.isEmpty()) ? List.of()
+				: StoreReports.of(workhorse).failingTypes().measure(types);
 		boolean pausedJobs = issues.stream().anyMatch((issue) -> isPartPause(issue) && issue.jobs() > 0);
 		return new IssueFacts(issues, failing.stream().collect(Collectors.groupingBy(FailingType::type)),
 				(pausedJobs) ? workhorse.jobs().partPauses().list() : List.of());

@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import dev.workhorse.internal.operations.control.QueueOverrides;
@@ -12,7 +11,6 @@ import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.QueueTuning;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
@@ -23,8 +21,6 @@ public final class QueueCapacities {
 
 	private static final SqlStatement COUNT_SLOTS = SqlStatement.load(QueueCapacities.class, "count-slots.sql");
 
-	private static volatile Function<Object, @Nullable QueueCapacities> accessor = (workhorse) -> null;
-
 	private final CallerTransaction transaction;
 
 	private final QueueOverrides overrides;
@@ -32,21 +28,6 @@ public final class QueueCapacities {
 	public QueueCapacities(CallerTransaction transaction, QueueOverrides overrides) {
 		this.transaction = transaction;
 		this.overrides = overrides;
-	}
-
-	/**
-	 * Set the function behind {@link #of}. A getter on {@code Workhorse} would become
-	 * part of the API.
-	 */
-	public static void register(Function<Object, @Nullable QueueCapacities> accessor) {
-		QueueCapacities.accessor = accessor;
-	}
-
-	/**
-	 * Return the instance for the current job store of a {@code Workhorse}.
-	 */
-	public static QueueCapacities of(Object workhorse) {
-		return Objects.requireNonNull(accessor.apply(workhorse), "This Workhorse has no job store");
 	}
 
 	/**

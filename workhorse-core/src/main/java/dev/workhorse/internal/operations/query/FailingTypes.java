@@ -2,13 +2,10 @@ package dev.workhorse.internal.operations.query;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
-import java.util.function.Function;
 
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
@@ -22,27 +19,10 @@ public final class FailingTypes {
 	private static final SqlStatement MEASURE_FAILING_TYPES = SqlStatement.load(FailingTypes.class,
 			"measure-failing-types.sql");
 
-	private static volatile Function<Object, @Nullable FailingTypes> accessor = (workhorse) -> null;
-
 	private final CallerTransaction transaction;
 
 	public FailingTypes(CallerTransaction transaction) {
 		this.transaction = transaction;
-	}
-
-	/**
-	 * Register the function behind {@link #of}. A getter of {@code Workhorse} would
-	 * become part of the API.
-	 */
-	public static void register(Function<Object, @Nullable FailingTypes> accessor) {
-		FailingTypes.accessor = accessor;
-	}
-
-	/**
-	 * Return the instance for the current job store of a {@code Workhorse}.
-	 */
-	public static FailingTypes of(Object workhorse) {
-		return Objects.requireNonNull(accessor.apply(workhorse), "This Workhorse has no job store");
 	}
 
 	public List<FailingType> measure(Collection<String> types) {

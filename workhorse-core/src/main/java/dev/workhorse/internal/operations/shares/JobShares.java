@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,27 +47,10 @@ public final class JobShares {
 
 	private static final int MAX_FAILING_JOBS_OF_A_TYPE = 100;
 
-	private static volatile Function<Object, @Nullable JobShares> accessor = (workhorse) -> null;
-
 	private final CallerTransaction transaction;
 
 	public JobShares(CallerTransaction transaction) {
 		this.transaction = transaction;
-	}
-
-	/**
-	 * Set the function behind {@link #of}. A getter on {@code Workhorse} would become
-	 * part of the API.
-	 */
-	public static void register(Function<Object, @Nullable JobShares> accessor) {
-		JobShares.accessor = accessor;
-	}
-
-	/**
-	 * Return the instance for the current job store of a {@code Workhorse}.
-	 */
-	public static JobShares of(Object workhorse) {
-		return Objects.requireNonNull(accessor.apply(workhorse), "This Workhorse has no job store");
 	}
 
 	/**

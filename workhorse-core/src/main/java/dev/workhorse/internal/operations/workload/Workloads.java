@@ -3,10 +3,7 @@ package dev.workhorse.internal.operations.workload;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import dev.workhorse.internal.operations.workload.NodeReport.Workload;
@@ -18,9 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Tells the Spring Boot starter what the nodes of the current job store are working on.
- * {@code Workhorse} registers an accessor here, because a public method on it would
- * become part of the API.
+ * Reads what the nodes of a job store are working on.
  */
 public final class Workloads {
 
@@ -28,30 +23,17 @@ public final class Workloads {
 
 	private static final SqlStatement PREVIEW_ABORT = SqlStatement.load(Workloads.class, "preview-abort.sql");
 
-	private static volatile Function<Object, @Nullable Workloads> accessor = (workhorse) -> null;
+	private final CallerTransaction transaction;
 
-	private final Supplier<CallerTransaction> currentStore;
-
-	public Workloads(Supplier<CallerTransaction> currentStore) {
-		this.currentStore = currentStore;
-	}
-
-	public static void register(Function<Object, @Nullable Workloads> accessor) {
-		Workloads.accessor = accessor;
-	}
-
-	/**
-	 * Return the workloads of a {@code Workhorse} instance, unless it is a mock.
-	 */
-	public static Optional<Workloads> of(Object workhorse) {
-		return Optional.ofNullable(accessor.apply(workhorse));
+	public Workloads(CallerTransaction transaction) {
+		this.transaction = transaction;
 	}
 
 	/**
 	 * Return the reports of the nodes that {@code Jobs.workers()} lists, by their ids.
 	 */
 	public Map<UUID, NodeReport> byNode() {
-		return this.currentStore.get()
+		return this.transaction
 			.queryMany(LIST_WORKLOADS, new MapSqlParameterSource(),
 					(row, index) -> Map.entry(row.getObject("id", UUID.class),
 							new NodeReport(row.getString("application_version"), readWorkload(row))))
@@ -71,7 +53,7 @@ public final class Workloads {
 	 * Describe the jobs of a bulk abort that has been prepared.
 	 */
 	public AbortPreview previewAbort(UUID bulkAction) {
-		return this.currentStore.get()
+		return this.transaction
 			.queryMany(PREVIEW_ABORT, new MapSqlParameterSource("id", bulkAction),
 					(row, index) -> new AbortPreview(row.getLong("ending"), row.getLong("uninterruptible"),
 							row.getLong("transactional"), SqlValues.texts(row, "unpaused_types"),

@@ -176,7 +176,7 @@ class WorkloadsIntegrationTests {
 	}
 
 	private static Workloads workloads() {
-		return new Workloads(() -> new CallerTransaction(database.dataSource(), "workhorse"));
+		return new Workloads(new CallerTransaction(database.dataSource(), "workhorse"));
 	}
 
 }
