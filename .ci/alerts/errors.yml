@@ -136,3 +136,20 @@ tests:
               runbook: &runbook "docs/operating/runbook.md#workhorseworkfails"
           - exp_labels: {queue: hooks, type: none, severity: critical}
             exp_annotations: {summary: Jobs in hooks fail or have stopped, description: *issues, runbook: *runbook}
+
+  - name: a critical alert steps down to the warning without a gap
+    interval: 1m
+    input_series:
+      - *worker
+      - {series: 'workhorse_queue_issues{kind="retrying",queue="hooks",severity="error",type="deliver"}', values: 1x10}
+      - {series: 'workhorse_failure_ratio{queue="hooks",type="deliver"}', values: 1x4 0.2x5}
+    promql_expr_test:
+      - expr: *ever-fired
+        eval_time: 4m
+        exp_samples:
+          - &outage {labels: '{alertname="WorkhorseWorkFails",severity="critical",queue="hooks",type="deliver"}', value: 1}
+      - expr: *ever-fired
+        eval_time: 5m
+        exp_samples:
+          - *outage
+          - {labels: '{alertname="WorkhorseSomeJobsFail",severity="warning",kind="retrying",queue="hooks",type="deliver"}', value: 1}

@@ -14,3 +14,8 @@ comment on column ${schema}.worker.workload is
 alter table ${schema}.worker add column transactional_types text[];
 comment on column ${schema}.worker.transactional_types is
   'The types whose handlers have transactional = true; null for a node before schema version 7.';
+
+--changeset workhorse:7-worker-batch-sizes
+alter table ${schema}.worker add column batch_sizes jsonb;
+comment on column ${schema}.worker.batch_sizes is
+  'How many jobs its batch handlers take in one call, by type; null for a node before schema version 7.';

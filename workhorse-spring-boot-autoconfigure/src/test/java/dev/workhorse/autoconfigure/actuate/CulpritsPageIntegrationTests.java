@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import javax.sql.DataSource;
@@ -17,7 +18,9 @@ import dev.workhorse.internal.operations.attention.NextStep;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.PartPause;
 import dev.workhorse.operations.QueueLimits;
+import dev.workhorse.operations.QueuePart;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
@@ -27,6 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
@@ -89,7 +93,7 @@ class CulpritsPageIntegrationTests {
 		this.jobs.overrideLimits("default", QueueLimits.none().withRate(900, MINUTE), AUDIT);
 
 		this.issues.read("late", NextStep.TAKE_TURNS, 2);
-		assertThat(this.issues.text()).contains("The key globex has 92 % of them. 2 other jobs wait, of 1 key.")
+		assertThat(this.issues.text()).contains("The key globex has 92% of them. 2 other jobs wait, of 1 key.")
 			.doesNotContain("More slots");
 		this.issues.choose("More");
 		this.browser.awaitText("More slots would only go");
@@ -152,13 +156,15 @@ class CulpritsPageIntegrationTests {
 		importsTakeLong();
 		enqueue("import", "slow", 30, EnqueueOptions.defaults());
 		enqueue("mail", "quick", 2, EnqueueOptions.defaults());
-		fallBehind(4, FOUR_SLOTS);
+		fallBehind(4, FOUR_SLOTS, "workhorse.worker.queues.other.concurrency=1");
 		this.issues.read("late", NextStep.FLOODING_TYPE, "import");
-		assertThat(this.browser.text()).contains("The type import has 92 %").containsOnlyOnce("concurrencyKey");
+		assertThat(this.browser.text()).contains("The type import has 92%").containsOnlyOnce("concurrencyKey");
 		view("26 jobs found.");
 		this.issues.read("late", NextStep.FLOODING_TYPE, "import");
 		takeStep("Pause type…");
 		confirmPause();
+		assertThat(this.jobs.partPauses().list()).extracting(PartPause::part)
+			.containsExactly(QueuePart.ofType("default", "import"));
 		endSlowJobsUntilOthersRun(2);
 		resume();
 		assertAllDone();
@@ -177,6 +183,8 @@ class CulpritsPageIntegrationTests {
 		assertThat(this.browser.run("fetch('/actuator/workhorse/issues').then((answer) => answer.text())").asText())
 			.contains("culprit")
 			.doesNotContain("secret");
+		assertThat(page.bean(JsonMapper.class).writeValueAsString(this.jobs.issues())).contains("nextStep")
+			.doesNotContain(key);
 		view("10 jobs found.");
 		this.issues.read("retrying", NextStep.FAILING_KEY);
 		takeStep("Pause key…");
@@ -189,6 +197,22 @@ class CulpritsPageIntegrationTests {
 		takeStep("Show pauses");
 		Polling.await("the pauses").until(() -> !this.browser.text().contains("need attention"));
 		this.browser.click("Resume…");
+		page.confirm("Resume");
+		assertAllDone();
+	}
+
+	@Test
+	void typeThatIsPausedInManyQueuesIsOneEntry() throws Exception {
+		IntStream.range(0, 11)
+			.forEach((queue) -> this.jobs.partPauses().pause(QueuePart.ofType("queue-" + queue, "mail"), AUDIT));
+		enqueue("mail", "quick", 3, EnqueueOptions.defaults().queue("queue-7"));
+		this.workers.deploy(this.handlers, "workhorse.worker.queues.queue-7.concurrency=1");
+		assertThat(page.open("queues").awaitText("queue-7")).containsSubsequence("queue-7", "default", "queue-0");
+		this.issues.read("paused", NextStep.PART_PAUSED);
+		assertThat(this.browser.text()).contains("One issue needs attention", "mail has pauses in 11 queues",
+				"3 ready");
+		view("11 pauses, latest first");
+		this.browser.click("Resume mail in 11 queues…");
 		page.confirm("Resume");
 		assertAllDone();
 	}
@@ -275,8 +299,7 @@ class CulpritsPageIntegrationTests {
 		page.inspect("seven-issues");
 		assertThat(issuesInView(1280, 720)).isEqualTo(7);
 		assertThat(issuesInView(390, 750)).isGreaterThanOrEqualTo(4);
-		this.browser.run("document.querySelectorAll('.unfold').forEach((button) => button.click())");
-		this.browser.awaitText("failed attempts in the last hour");
+		assertThat(page.unfoldIssues()).contains("failed attempts in the last hour");
 		page.inspect("seven-issues-unfolded");
 	}
 

@@ -85,8 +85,8 @@ class IncidentPageIntegrationTests {
 
 		Browser browser = page.open("overview");
 		assertThat(browser.awaitText("300 × crm.sync are being retried")).contains("One issue needs attention",
-				"UncheckedIOException caused by ConnectException: The CRM does not answer",
-				"300 failed attempts in the last hour");
+				"UncheckedIOException caused by ConnectException: The CRM does not answer");
+		assertThat(page.unfoldIssues()).contains("300 failed attempts in the last hour");
 		page.inspect("incident");
 		page.bean(Shop.class).down = false;
 		browser.click("Retry all now");

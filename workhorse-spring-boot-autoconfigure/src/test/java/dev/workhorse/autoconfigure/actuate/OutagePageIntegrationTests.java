@@ -105,7 +105,8 @@ class OutagePageIntegrationTests {
 
 		UUID probe = this.queue.enqueue("tax.report", 2, options);
 		Polling.await("a failed probe").until(() -> lastErrorOfTax().jobId().equals(probe));
-		assertThat(page.open("").awaitText("for return 2")).contains("Last error, in a job of tax.report");
+		page.open("").awaitText("for return 2");
+		assertThat(page.unfoldIssues()).contains("Last error, in a job of tax.report");
 		page.inspect("paused-overview");
 		browser.click("View failing jobs");
 		assertThat(browser.awaitText(probe.toString().substring(24))).doesNotContain(first.toString().substring(24));

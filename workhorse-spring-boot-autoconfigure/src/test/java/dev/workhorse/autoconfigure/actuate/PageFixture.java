@@ -96,6 +96,14 @@ final class PageFixture implements BeforeAllCallback, AfterEachCallback, AfterAl
 	}
 
 	/**
+	 * Choose "More" for each issue, and return the text of the page.
+	 */
+	String unfoldIssues() throws Exception {
+		this.browser.run("document.querySelectorAll('.folded .unfold').forEach((button) => button.click())");
+		return this.browser.awaitText("Less");
+	}
+
+	/**
 	 * Answer the open dialog as "ada" with the reason "ticket 4711".
 	 */
 	void confirm(String button) throws Exception {

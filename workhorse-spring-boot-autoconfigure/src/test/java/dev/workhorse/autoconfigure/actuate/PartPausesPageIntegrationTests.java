@@ -100,7 +100,7 @@ class PartPausesPageIntegrationTests {
 			long payments = count("payment");
 			Polling.await("more payments").until(() -> count("payment") >= payments + 50);
 			assertThat(page.open("overview").awaitText("Paused types and keys"))
-				.contains("Two issues need attention", "ada: ticket 4711")
+				.contains("One issue needs attention", "invoice has pauses in 2 queues", "ada: ticket 4711")
 				.doesNotContain("Everything is on time");
 			assertThat(count("invoice")).isEqualTo(invoices);
 			assertThat(running("invoice")).isZero();

@@ -63,8 +63,9 @@ class SilentTroublePageIntegrationTests {
 
 		Browser browser = page.open("");
 		assertThat(browser.awaitText("Three issues need attention")).contains("stock has not succeeded",
-				"IllegalStateException: The warehouse is down", "Each run replaces the failing one",
-				"1 × receipt is being retried", "1 × export seems to hang", "JobContext.progress");
+				"IllegalStateException: The warehouse is down", "1 × receipt is being retried",
+				"1 × export seems to hang");
+		assertThat(page.unfoldIssues()).contains("Each run replaces the failing one", "JobContext.progress");
 		page.inspect("silent-trouble");
 
 		browser.click("Jobs");

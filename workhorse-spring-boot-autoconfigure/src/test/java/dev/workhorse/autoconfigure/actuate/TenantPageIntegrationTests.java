@@ -72,7 +72,9 @@ class TenantPageIntegrationTests {
 		assertThat(browser.text()).contains("reports is paused by an operator");
 		assertSlowStoreIsNoIssue(browser);
 		browser.click("3 × invoice.send failed");
-		Polling.await("the overview").until(() -> texts(browser, ".concerns strong"), ofAcme::equals);
+		Polling.await("the overview")
+			.until(() -> texts(browser, ".concerns strong"),
+					List.of("No handler for label.print", "3 × invoice.send failed", "reports is paused")::equals);
 		browser.click("Stores");
 		browser.click("zenith");
 		browser.click("Jobs");

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 import dev.workhorse.internal.operations.attention.Culprit.Dimension;
 import dev.workhorse.internal.operations.attention.Culprit.Measure;
@@ -79,7 +80,7 @@ final class BacklogAdvice {
 				&& culprit.fraction() - (double) ready / this.shares.ready().jobs() >= MIN_EXCESS_OF_SLOTS;
 	}
 
-	Advice advice() {
+	Advice advice(BooleanSupplier canPauseTypes) {
 		Optional<Culprit> key = culprit(Dimension.KEY);
 		if (key.isPresent()) {
 			return (!keysTakeTurns() || key.get().measure() == Measure.SLOTS)
@@ -88,12 +89,13 @@ final class BacklogAdvice {
 		if (isHeldBy("rate-limit-per-key")) {
 			return (manyKeysWait()) ? raiseRate("rate-limit-per-key", this.limits.ratePerKey()) : keepLimitPerKey();
 		}
-		if (limitPerKeyLeavesSlotsIdle()) {
+		if (moreSlotsWouldStayIdle()) {
 			return (manyKeysWait() && !this.tuning.isOrdered())
 					? NextStep.LIMIT_REACHED.advice("concurrency-per-key", limitPerKey()) : keepLimitPerKey();
 		}
 		return culprit(Dimension.TYPE)
 			.filter((type) -> type.measure() == Measure.SLOTS || type.sample().typeCount() > 1)
+			.filter((type) -> canPauseTypes.getAsBoolean())
 			.map((type) -> NextStep.FLOODING_TYPE.advice(type.share().name()))
 			.orElseGet(this::addCapacity);
 	}
@@ -102,8 +104,8 @@ final class BacklogAdvice {
 		if (isHeldBy("rate-limit")) {
 			return raiseRate("rate-limit", this.limits.rate());
 		}
-		return (Objects.equals(this.limits.totalConcurrency(), this.backlog.slots()))
-				? NextStep.LIMIT_REACHED.advice("total-concurrency", this.backlog.slots()) : NextStep.LATE.advice();
+		return (Objects.equals(this.limits.totalConcurrency(), this.backlog.capacity()))
+				? NextStep.LIMIT_REACHED.advice("total-concurrency", this.backlog.capacity()) : NextStep.LATE.advice();
 	}
 
 	private Advice keepLimitPerKey() {
@@ -134,11 +136,28 @@ final class BacklogAdvice {
 		return (this.tuning.isOrdered()) ? Integer.valueOf(1) : this.limits.concurrencyPerKey();
 	}
 
-	private boolean limitPerKeyLeavesSlotsIdle() {
+	private boolean moreSlotsWouldStayIdle() {
 		Integer limit = limitPerKey();
 		Shares ready = this.shares.ready();
-		return limit != null && 2 * ready.jobsWithKey() > ready.jobs() && !isHeldBy("rate-limit")
-				&& Math.max(limit * ready.keyCount(), this.shares.running().jobs()) < this.backlog.slots();
+		if (limit == null || 2 * ready.jobsWithKey() <= ready.jobs() || isHeldBy("rate-limit")) {
+			return false;
+		}
+		boolean limitIsReached = ready.keys().get(0).jobs() > limit
+				|| this.shares.running().jobs() < this.backlog.capacity();
+		return limitIsReached && limit * keysWithABacklog() <= this.backlog.capacity();
+	}
+
+	// Counts the keys that have nine tenths of the jobs, because the others come and go.
+	private long keysWithABacklog() {
+		Shares ready = this.shares.ready();
+		long jobs = 0;
+		for (int i = 0; i < ready.keys().size(); i++) {
+			jobs += ready.keys().get(i).jobs();
+			if (10 * jobs >= 9 * ready.jobsWithKey()) {
+				return i + 1L;
+			}
+		}
+		return ready.keyCount();
 	}
 
 	private boolean manyKeysWait() {

@@ -48,15 +48,18 @@ final class BacklogPace {
 	 * Return the growth in jobs per minute, or {@code null} if the backlog is too new.
 	 * Only minutes that began with a backlog count, so the burst that caused it does not
 	 * look like growth.
+	 * @param tunedAt when the limits last changed, which outdates the minutes before
 	 */
-	@Nullable Double growthPerMinute(String queue, Instant oldestDueAt) {
+	@Nullable Double growthPerMinute(String queue, Instant oldestDueAt, Instant tunedAt) {
 		List<Minute> latestFirst = Objects.requireNonNull(this.minutesByQueue.get(queue));
 		long joined = 0;
 		long left = 0;
 		int minutes = 0;
 		while (minutes < MAX_MINUTES && joined + left < ENOUGH_JOBS) {
 			Minute minute = latestFirst.get(minutes);
-			if (!oldestDueAt.isBefore(minute.start()) && !latestFirst.get(minutes + 1).wasLate()) {
+			boolean beganWithBacklog = oldestDueAt.isBefore(minute.start())
+					|| (minute.wasLate() && latestFirst.get(minutes + 1).wasLate());
+			if (!beganWithBacklog || minute.start().isBefore(tunedAt)) {
 				break;
 			}
 			joined += minute.joined();

@@ -1,18 +1,22 @@
 package dev.workhorse.internal.operations.attention;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
+import dev.workhorse.handler.ChildFailedException;
 import dev.workhorse.internal.operations.attention.Culprit.Dimension;
 import dev.workhorse.internal.operations.attention.Culprit.Measure;
 import dev.workhorse.internal.operations.shares.JobShares;
 import dev.workhorse.internal.operations.shares.Share;
 import dev.workhorse.internal.operations.shares.Shares;
-import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.ErrorGroup;
 import dev.workhorse.operations.HangingJobs;
@@ -20,7 +24,6 @@ import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.WorkerNode;
 
-import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -28,8 +31,6 @@ import org.springframework.util.function.SingletonSupplier;
  * issue, and fits the advice to it. It never changes which issues there are.
  */
 final class FailureCulprits {
-
-	private static final SqlStatement FIND_PAUSED_JOB = SqlStatement.load(FailureCulprits.class, "find-paused-job.sql");
 
 	/**
 	 * How many issues of each sort are examined, worst first.
@@ -41,7 +42,15 @@ final class FailureCulprits {
 	 */
 	private static final double MIN_FRACTION_OF_A_NODE = 0.9;
 
-	private final CallerTransaction transaction;
+	private static final Duration MIN_DURATION_OF_A_SLOW_FAILURE = Duration.ofSeconds(4);
+
+	/** These steps of a late queue stay, however its attempts fail. */
+	private static final Set<NextStep> FIXED_STEPS = Set.of(NextStep.ORDERED, NextStep.STALLED,
+			NextStep.BLOCKED_BY_LINGERING);
+
+	private final PreChecks checks;
+
+	private final PartPauseChecks pauses;
 
 	private final JobShares shares;
 
@@ -49,8 +58,9 @@ final class FailureCulprits {
 
 	private final SingletonSupplier<List<WorkerNode>> liveNodes;
 
-	FailureCulprits(CallerTransaction transaction, Jobs jobs) {
-		this.transaction = transaction;
+	FailureCulprits(CallerTransaction transaction, Jobs jobs, PreChecks checks) {
+		this.checks = checks;
+		this.pauses = new PartPauseChecks(transaction);
 		this.shares = new JobShares(transaction);
 		this.successes = new RecentSuccesses(transaction);
 		this.liveNodes = SingletonSupplier.of(() -> jobs.workers().stream().filter(WorkerNode::alive).toList());
@@ -58,28 +68,59 @@ final class FailureCulprits {
 
 	List<Issue> addTo(List<Issue> worstFirst) {
 		IdentityHashMap<Issue, Issue> explained = new IdentityHashMap<>();
-		for (String kind : List.of("retrying", "failed")) {
-			List<FoundIssue> failing = select(worstFirst, (issue) -> issue.kind().equals(kind) && issue.jobs() > 1);
-			List<ErrorGroup> groups = failing.stream()
-				.map((issue) -> issue.details(ErrorGroup.class).orElseThrow())
-				.toList();
-			List<Shares> samples = this.shares.ofFailures(groups, kind.equals("failed"));
-			for (int i = 0; i < failing.size(); i++) {
-				ErrorGroup group = groups.get(i);
-				explained.put(failing.get(i),
-						explain(failing.get(i), Measure.FAILURES, samples.get(i), group.latestAt()));
-			}
-		}
-		for (FoundIssue issue : select(worstFirst, (each) -> each.details(HangingJobs.class).isPresent())) {
-			HangingJobs hanging = issue.details(HangingJobs.class).orElseThrow();
-			explained.put(issue,
-					explain(issue, Measure.HANGING, this.shares.ofRunningJobs(hanging.jobIds()), hanging.startedBy()));
+		explainFailures(worstFirst, "retrying", explained::put);
+		explainFailures(worstFirst, "failed", explained::put);
+		explainHangs(worstFirst, explained::put);
+		if (this.checks.retrying() || this.checks.failed()) {
+			explainSlowFailures(worstFirst, explained::put);
 		}
 		return worstFirst.stream().map((issue) -> explained.getOrDefault(issue, issue)).toList();
 	}
 
-	private static List<FoundIssue> select(List<Issue> issues, Predicate<Issue> condition) {
-		return issues.stream().filter(condition).limit(MAX_ISSUES_EXAMINED).map(FoundIssue.class::cast).toList();
+	private void explainFailures(List<Issue> issues, String kind, BiConsumer<Issue, Issue> replace) {
+		List<FoundIssue> failing = select(issues,
+				(issue) -> issue.kind().equals(kind) && issue.jobs() > 1 && !failsAtAChild(issue));
+		List<ErrorGroup> groups = failing.stream()
+			.map((issue) -> issue.details(ErrorGroup.class).orElseThrow())
+			.toList();
+		List<Shares> samples = this.shares.ofFailures(groups, kind.equals("failed"));
+		for (int i = 0; i < failing.size(); i++) {
+			replace.accept(failing.get(i),
+					explain(failing.get(i), Measure.FAILURES, samples.get(i), groups.get(i).latestAt()));
+		}
+	}
+
+	// The child is the cause, and has an issue of its own.
+	private static boolean failsAtAChild(Issue issue) {
+		return ChildFailedException.class.getName().equals(issue.details(ErrorGroup.class).orElseThrow().errorType());
+	}
+
+	private void explainHangs(List<Issue> issues, BiConsumer<Issue, Issue> replace) {
+		for (FoundIssue issue : select(issues, (each) -> each.details(HangingJobs.class).isPresent())) {
+			HangingJobs hanging = issue.details(HangingJobs.class).orElseThrow();
+			replace.accept(issue,
+					explain(issue, Measure.HANGING, this.shares.ofRunningJobs(hanging.jobIds()), hanging.startedBy()));
+		}
+	}
+
+	// An attempt that runs into a timeout first looks healthy, and then like a hang.
+	// Without this, the advice would change twice with each attempt.
+	private void explainSlowFailures(List<Issue> issues, BiConsumer<Issue, Issue> replace) {
+		List<FoundIssue> late = select(issues,
+				(issue) -> issue.kind().equals("late") && !FIXED_STEPS.contains(issue.advice().kind()));
+		Map<String, Shares> samples = this.shares.ofSlowFailures(late.stream().map(Issue::queue).toList(),
+				MIN_DURATION_OF_A_SLOW_FAILURE);
+		Advice advice = NextStep.SLOW_FAILURES.advice().because("Attempts that fail slowly take most of its slots.");
+		for (FoundIssue issue : late) {
+			Shares sample = samples.get(issue.queue());
+			if (sample != null) {
+				replace.accept(issue, explain(issue.withOnly(advice), Measure.FAILURES, sample, this.checks.now()));
+			}
+		}
+	}
+
+	private static List<FoundIssue> select(List<Issue> issues, Predicate<FoundIssue> condition) {
+		return issues.stream().map(FoundIssue.class::cast).filter(condition).limit(MAX_ISSUES_EXAMINED).toList();
 	}
 
 	/**
@@ -94,18 +135,16 @@ final class FailureCulprits {
 					&& found.fraction() > key.map(Culprit::fraction).orElse(0.0))
 			.filter((found) -> otherNodesSucceed(found, Objects.requireNonNullElse(issue.since(), latestAt), latestAt));
 		if (node.isPresent()) {
-			return advise(issue, adviceForNode(issue.advice(), node.get().share().name(), latestAt))
-				.withSource(node.get());
+			return advise(issue, adviceForNode(issue.advice(), node.get().share().name(), latestAt)).with(node.get());
 		}
 		if (key.isPresent()) {
-			return advise(issue, adviceForKey(issue.advice(), key.get().share())).withSource(key.get());
+			return advise(issue, adviceForKey(issue.advice(), key.get().share())).with(key.get());
 		}
-		return (issue.type() != null) ? issue
-				: issue.withSource(Culprit.find(Dimension.TYPE, measure, sample).orElse(null));
+		return (issue.type() != null) ? issue : issue.with(Culprit.find(Dimension.TYPE, measure, sample).orElse(null));
 	}
 
 	private static FoundIssue advise(FoundIssue issue, Advice advice) {
-		return issue.withAdvice(advice.because(issue.advice().facts()));
+		return issue.with(advice.because(issue.advice().facts()));
 	}
 
 	// A success stores no node. But if the type succeeds, and another node has had the
@@ -127,22 +166,21 @@ final class FailureCulprits {
 			.anyMatch((node) -> node.name().equals(name) && !node.startedAt().isAfter(latestAt));
 		return switch (usual.kind()) {
 			case RETRYING, FAILED -> ((stillRuns) ? NextStep.SICK_NODE : NextStep.SICK_NODE_GONE).advice(name);
-			case HANGING, BLOCKED -> (stillRuns) ? NextStep.SICK_NODE.advice(name) : usual;
+			case HANGING, BLOCKED, SLOW_FAILURES -> (stillRuns) ? NextStep.SICK_NODE.advice(name) : usual;
 			default -> usual;
 		};
 	}
 
 	private Advice adviceForKey(Advice usual, Share key) {
+		if (this.pauses.wouldBeRefused(key.queue())) {
+			return usual;
+		}
 		return switch (usual.kind()) {
-			case RETRYING -> ((isPaused(key)) ? NextStep.FAILING_KEY_PAUSED : NextStep.FAILING_KEY).advice();
-			case HANGING, BLOCKED -> (isPaused(key)) ? usual : NextStep.HANGING_KEY.advice();
+			case RETRYING, SLOW_FAILURES ->
+				((this.pauses.isPaused(key.jobId())) ? NextStep.FAILING_KEY_PAUSED : NextStep.FAILING_KEY).advice();
+			case HANGING, BLOCKED -> (this.pauses.isPaused(key.jobId())) ? usual : NextStep.HANGING_KEY.advice();
 			default -> usual;
 		};
-	}
-
-	private boolean isPaused(Share key) {
-		MapSqlParameterSource values = new MapSqlParameterSource("job_id", key.jobId());
-		return !this.transaction.queryMany(FIND_PAUSED_JOB, values, (row, index) -> true).isEmpty();
 	}
 
 }

@@ -2,6 +2,7 @@ package dev.workhorse.internal.operations.attention;
 
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,6 +36,8 @@ final class LateBacklogs {
 
 	private static final SqlStatement FIND_RETRYING_JOB = SqlStatement.load(LateBacklogs.class,
 			"find-retrying-job.sql");
+
+	private static final SqlStatement FIND_BATCH_SIZE = SqlStatement.load(LateBacklogs.class, "find-batch-size.sql");
 
 	private static final int MAX_SUCCESSES_SCANNED = 500;
 
@@ -71,8 +74,7 @@ final class LateBacklogs {
 	 * @param holds why its first ready job is blocked
 	 */
 	FoundIssue issue(String queue, Instant since, List<JobHold> holds) {
-		FoundIssue issue = FoundIssue.warning("late", queue + " is late", NextStep.LATE.advice())
-			.withSource(LateCause.of(false, holds));
+		FoundIssue issue = FoundIssue.warning("late", queue + " is late", NextStep.LATE.advice());
 		QueueShares shares = this.sharesByQueue.get(queue);
 		if (shares == null) {
 			return issue;
@@ -82,17 +84,26 @@ final class LateBacklogs {
 			JobHold hold = order.get();
 			Share first = new Share(Objects.requireNonNull(hold.concurrencyKey()), 1,
 					Objects.requireNonNull(hold.jobId()), queue);
-			return issue.withAdvice(NextStep.ORDERED.advice(first.jobId()))
-				.withSource(new Culprit(Culprit.Dimension.KEY, Culprit.Measure.ORDER, first, shares.ready()));
+			return issue.with(NextStep.ORDERED.advice(first.jobId()))
+				.with(LateCause.BLOCKED_KEY)
+				.with(new Culprit(Culprit.Dimension.KEY, Culprit.Measure.ORDER, first, shares.ready()));
 		}
 		if (holds.isEmpty() && shares.running().jobs() == 0 && !hasJustSucceeded(queue)) {
-			return issue.withAdvice(NextStep.STALLED.advice().because("None of its jobs runs."));
+			return issue.with(NextStep.STALLED.advice().because("None of its jobs runs.")).with(LateCause.NOT_CLAIMED);
 		}
 		QueueTuning tuning = this.jobs.limits(queue);
-		Backlog backlog = new Backlog(this.pace.growthPerMinute(queue, since),
-				shares.ready().keyCount() + shares.running().keyCount() > 0, slots(queue, tuning.effective()));
+		Instant tunedAt = tuning.changes()
+			.stream()
+			.map(QueueTuning.Change::at)
+			.max(Comparator.naturalOrder())
+			.orElse(Instant.MIN);
+		Backlog backlog = new Backlog(this.pace.growthPerMinute(queue, since, tunedAt),
+				shares.ready().keyCount() + shares.running().keyCount() > 0,
+				capacity(queue, tuning.effective(), shares));
 		BacklogAdvice advice = new BacklogAdvice(shares, tuning, backlog, holds);
-		return issue.withAdvice(advice.advice()).withSource(backlog).withSource(advice.culprit().orElse(null));
+		return issue.with(advice.advice(() -> !new PartPauseChecks(this.transaction).wouldBeRefused(queue)))
+			.with(backlog)
+			.with(advice.culprit().orElse(null));
 	}
 
 	// A key that merely has many jobs waits for another one at each look. A job that
@@ -119,10 +130,25 @@ final class LateBacklogs {
 		return !this.transaction.queryMany(FIND_LATEST_SUCCESS, values, (row, index) -> true).isEmpty();
 	}
 
-	private int slots(String queue, QueueLimits limits) {
+	// Limits count jobs, and one slot runs a whole batch of them.
+	private int capacity(String queue, QueueLimits limits, QueueShares shares) {
 		long serving = this.nodes.stream().filter((node) -> node.alive() && node.queues().contains(queue)).count();
-		return (int) Math.min(serving * Objects.requireNonNullElse(limits.concurrency(), 0),
-				Objects.requireNonNullElse(limits.totalConcurrency(), Integer.MAX_VALUE));
+		long slots = serving * Objects.requireNonNullElse(limits.concurrency(), 0);
+		long jobs = shares.ready()
+			.types()
+			.stream()
+			.findFirst()
+			.flatMap((type) -> batchSize(queue, type.name()))
+			.map((size) -> size * slots)
+			.orElseGet(() -> Math.max(slots, shares.running().jobs()));
+		return (int) Math.min(jobs, Objects.requireNonNullElse(limits.totalConcurrency(), Integer.MAX_VALUE));
+	}
+
+	private Optional<Integer> batchSize(String queue, String type) {
+		return this.transaction
+			.query(FIND_BATCH_SIZE, new MapSqlParameterSource("queue", queue).addValue("type", type),
+					(row, index) -> Optional.ofNullable(row.getObject("size", Integer.class)))
+			.get(0);
 	}
 
 }

@@ -1,25 +1,17 @@
 package dev.workhorse.internal.operations.attention;
 
-import java.util.List;
-
-import dev.workhorse.operations.JobHold;
-import org.jspecify.annotations.Nullable;
-
 /**
- * Why a queue is late.
- *
- * @param handlersHang whether its jobs wait for handlers that do not return
- * @param hold why its first ready job is blocked, if that is known
+ * Why the jobs of a late queue have come to a halt. A queue that is only slow has none.
  */
-public record LateCause(boolean handlersHang, @Nullable JobHold hold) implements InternalDetails {
+public enum LateCause implements InternalDetails {
 
-	static LateCause of(boolean handlersHang, List<JobHold> holds) {
-		return new LateCause(handlersHang,
-				holds.stream()
-					.filter((hold) -> hold.kind().equals("ordered"))
-					.findFirst()
-					.or(() -> holds.stream().findFirst())
-					.orElse(null));
-	}
+	/** They wait for handlers that do not return. */
+	HANGING_HANDLERS,
+
+	/** They wait for the first job of their ordered key, which cannot run. */
+	BLOCKED_KEY,
+
+	/** No node starts them. */
+	NOT_CLAIMED
 
 }

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -55,8 +56,14 @@ final class PartPauseIssues {
 	private static List<Issue> warnings(List<PauseGroup> groups) {
 		List<PauseGroup> shown = new ArrayList<>();
 		List<PauseGroup> others = new ArrayList<>();
+		List<String> named = groups.stream()
+			.map(PauseGroup::type)
+			.filter(Objects::nonNull)
+			.distinct()
+			.limit(MAX_NAMED_TYPES)
+			.toList();
 		for (PauseGroup group : groups) {
-			((group.type() != null && shown.size() < MAX_NAMED_TYPES) ? shown : others).add(group);
+			((group.type() != null && named.contains(group.type())) ? shown : others).add(group);
 		}
 		shown.addAll(mergeByQueue(others));
 		return shown.stream()

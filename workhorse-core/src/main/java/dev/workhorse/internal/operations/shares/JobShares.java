@@ -2,6 +2,7 @@ package dev.workhorse.internal.operations.shares;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +34,9 @@ public final class JobShares {
 	private static final SqlStatement FIND_FAILURE_SHARES = SqlStatement.load(JobShares.class,
 			"find-failure-shares.sql");
 
+	private static final SqlStatement FIND_SLOW_FAILURE_SHARES = SqlStatement.load(JobShares.class,
+			"find-slow-failure-shares.sql");
+
 	private static final int MAX_SHARES = 5;
 
 	private static final int MAX_JOBS_OF_A_QUEUE = 5_000;
@@ -46,6 +50,8 @@ public final class JobShares {
 	private static final int MAX_DEAD_LETTERS_SCANNED = 500;
 
 	private static final int MAX_FAILING_JOBS_OF_A_TYPE = 100;
+
+	private static final int MAX_FAILING_JOBS_OF_A_QUEUE = 200;
 
 	private final CallerTransaction transaction;
 
@@ -100,6 +106,21 @@ public final class JobShares {
 		return groups.stream()
 			.map((group) -> found.getOrDefault(group.type() + " " + group.errorName(), Shares.NONE))
 			.toList();
+	}
+
+	/**
+	 * Return the shares of the slow failures, such as timeouts, for each queue in which
+	 * they take most of the slots.
+	 */
+	public Map<String, Shares> ofSlowFailures(Collection<String> queues, Duration minDuration) {
+		if (queues.isEmpty()) {
+			return Map.of();
+		}
+		return read(FIND_SLOW_FAILURE_SHARES,
+				new MapSqlParameterSource("queues", SqlArrays.text(queues))
+					.addValue("min_duration_ms", minDuration.toMillis())
+					.addValue("max_scanned", MAX_RETRYING_JOBS_SCANNED)
+					.addValue("max_jobs", MAX_FAILING_JOBS_OF_A_QUEUE));
 	}
 
 	private Map<String, Shares> read(SqlStatement statement, MapSqlParameterSource values) {

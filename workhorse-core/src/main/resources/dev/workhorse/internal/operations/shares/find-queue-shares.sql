@@ -9,7 +9,7 @@ with sample as (
     cast(null as text) as node, run.capped
   from unnest(cast(:queues as text[])) as given (queue)
   cross join lateral (
-    select given.queue, ends.*, count(*) over () >= :max_first as capped
+    select given.queue, ends.*, count(*) over () >= cast(:max_first as integer) + :max_last as capped
     from (
       (select * from workhorse.unparked_jobs(given.queue, :max_first) order by run_at, job_id limit :max_first)
       union

@@ -36,14 +36,16 @@ class BacklogAdviceTests {
 			two equal keys             | a:550 b:450     | a:12 b:4        |       |         | LATE
 			too few jobs to blame      | a:9             | b:8 c:8         |       |         | LATE
 			all keys at a tight limit  | a:9 b:9 c:9 d:9 | a:1 b:1 c:1     | 1     |         | LIMIT_REACHED
-			all keys, and no idle slot | a:9 b:9 c:9 d:9 | a:4 b:4 c:4 d:3 | 4     |         | LATE
+			all keys, and no idle slot | a:9 b:9 c:9 d:9 | a:4 b:4 c:4 d:3 | 8     |         | LATE
+			two floods fill all slots  | a:500 b:450 c:1 | a:8 b:8         | 8     |         | KEY_AT_LIMIT
+			a key waits for a slot     | a:2             | b:8 c:8         | 8     |         | LATE
 			""")
 	void stepFitsTheCulprit(String name, String ready, String running, Integer limit, String culprit, NextStep step) {
 		QueueLimits limits = (limit != null) ? QueueLimits.none().withConcurrencyPerKey(limit) : QueueLimits.none();
 		BacklogAdvice advice = new BacklogAdvice(new QueueShares(shares(ready), shares(running)),
 				new Tuning(limits, false, QueueLimits.none(), limits, List.of()), new Backlog(null, true, 16),
 				List.of());
-		assertThat(advice.advice().kind()).as(name).isEqualTo(step);
+		assertThat(advice.advice(() -> true).kind()).as(name).isEqualTo(step);
 		assertThat(advice.culprit()
 			.filter((found) -> found.dimension() == Culprit.Dimension.KEY)
 			.map((key) -> key.share().name())).isEqualTo(Optional.ofNullable(culprit));

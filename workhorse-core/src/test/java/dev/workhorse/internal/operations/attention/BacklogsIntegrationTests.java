@@ -5,6 +5,8 @@ import java.util.Collections;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.RetryPolicy;
@@ -15,8 +17,10 @@ import dev.workhorse.internal.worker.dispatch.QueueDispatcher;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.QueueLimits;
 import dev.workhorse.operations.QueuePart;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -68,6 +72,34 @@ class BacklogsIntegrationTests extends AbstractFleetTests {
 	}
 
 	@Test
+	void suggestedLimitCountsTheJobsOfBatches() {
+		enqueue(this.web, "import", 200, GLOBEX);
+		this.database.clock().advance(MINUTE);
+		this.fleet.start(this.database.builder()
+			.workOn("default", 4)
+			.handler(HandlerDefinition.ofBatch("import", String.class, 20, (items) -> this.fleet.block())));
+		Polling.await("four batches").until(() -> late().jobs() == 120);
+		assertThat(late().nextStep()).isEqualTo(NextStep.TAKE_TURNS.text(40));
+		assertThat(this.database.jdbc()
+			.queryForObject("select batch_sizes ->> 'import' from workhorse.worker", String.class)).isEqualTo("20");
+
+		this.database.jdbc().update("update workhorse.worker set batch_sizes = null");
+		assertThat(late().nextStep()).as("with a node of 0.7.0").isEqualTo(NextStep.TAKE_TURNS.text(40));
+	}
+
+	@Test
+	void pauseOfATypeIsNotAdvisedBesideAnOlderNode() {
+		enqueue("import", 20);
+		enqueue("mail", 1);
+		this.fleet
+			.start(this.database.builder().limitTotal("default", 2).handler(this.imports).handler(working("mail")));
+		this.fleet.jump(MINUTE);
+		assertThat(step()).isEqualTo(NextStep.FLOODING_TYPE);
+		this.database.jdbc().update("update workhorse.worker set parks_jobs = null");
+		assertThat(step()).isEqualTo(NextStep.LIMIT_REACHED);
+	}
+
+	@Test
 	void pausedAndUnhandledJobsAreNotBlamed() {
 		enqueue(this.web, "import", 20, ACME);
 		start();
@@ -86,6 +118,12 @@ class BacklogsIntegrationTests extends AbstractFleetTests {
 		this.fleet.jump(MINUTE);
 		Issue late = late();
 		assertThat(late.details(Object.class)).isEmpty();
+		JsonNode json = new ObjectMapper().findAndRegisterModules().valueToTree(late);
+		assertThat(json.fieldNames()).toIterable()
+			.as("as in 0.7.0")
+			.containsExactlyInAnyOrder("kind", "isError", "summary", "nextStep", "jobs", "isCapped", "since", "queue",
+					"type", "sources");
+		assertThat(json.get("sources")).isEmpty();
 		assertThat(late + late.summary() + late.nextStep() + late.details(Culprit.class).orElseThrow())
 			.doesNotContain("globex");
 	}
@@ -106,6 +144,10 @@ class BacklogsIntegrationTests extends AbstractFleetTests {
 		enqueue(node, "import", 120, GLOBEX);
 		endMinute();
 		assertThat(growth()).isEqualTo(120);
+
+		this.web.jobs()
+			.overrideLimits("default", QueueLimits.none().withConcurrencyPerKey(1), new Audit("ada", "flood"));
+		assertThat(growth()).isNull();
 	}
 
 	@Test

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
@@ -76,6 +77,19 @@ class FailureCulpritsIntegrationTests extends AbstractFleetTests {
 		}
 		failOnB("globex", "globex", "globex", "globex", "globex");
 		assertThat(culprits()).containsExactly("KEY acme", "KEY globex");
+	}
+
+	@Test
+	void parentsThatFailAtTheirChildrenBlameNobody() {
+		this.fleet.start(List.of(this.broken, handler("order", (value, job) -> {
+			job.invokeChild("child", "post", "x");
+			return job.awaitChild("child", String.class);
+		}).retryPolicy(RetryPolicy.fixed(Duration.ofHours(1)))));
+		for (int i = 0; i < 10; i++) {
+			this.web.queue().enqueue("order", "x", EnqueueOptions.defaults().concurrencyKey("acme"));
+		}
+		this.fleet.workUntil(() -> kinds().contains("retrying!"));
+		assertThat(culprits()).containsOnly("nobody");
 	}
 
 	@Test

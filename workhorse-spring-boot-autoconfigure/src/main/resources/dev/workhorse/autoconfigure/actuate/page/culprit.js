@@ -3,7 +3,7 @@
 import { html } from './preact.js';
 import { get, post } from './api.js';
 import { many, number } from './format.js';
-import { ConcurrencyKey, PauseKey, PauseType } from './pause-part.js';
+import { ConcurrencyKey, PauseKey, PauseTypeInQueue } from './pause-part.js';
 import { Act } from './question.js';
 
 /**
@@ -14,7 +14,7 @@ import { Act } from './question.js';
 
 /** @param {Culprit} culprit */
 function shareOfBacklog({ kind, count, sampled, capped, others }) {
-  const share = count === sampled ? 'all' : `${Math.floor(100 * count / sampled)} %`;
+  const share = count === sampled ? 'all' : `${Math.floor(100 * count / sampled)}%`;
   const victims = count < sampled && ` ${capped ? 'At least ' : ''}${many(sampled - count, 'other job waits', 'other jobs wait')}${
     others ? `, of ${many(others, kind)}` : ''}.`;
   return `has ${share} of ${capped ? `a sample of ${number(sampled)}` : 'them'}.${victims || ''}`;
@@ -70,7 +70,7 @@ export function pauseCulprit({ type, culprit }) {
   if (culprit?.kind === 'key') {
     return html`<${PauseKey} job=${{ id: culprit.jobId, type, queue: culprit.queue, concurrencyKey: culprit.name }} />`;
   }
-  return culprit?.kind === 'type' && html`<${PauseType} type=${culprit.name} queue=${culprit.queue} />`;
+  return culprit?.kind === 'type' && html`<${PauseTypeInQueue} type=${culprit.name} queue=${culprit.queue} />`;
 }
 
 /** @param {{ queue: string, limit: number }} props */

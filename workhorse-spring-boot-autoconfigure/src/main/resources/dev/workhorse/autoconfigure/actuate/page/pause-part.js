@@ -144,6 +144,12 @@ const opener = (label, content, name) => mayAct && html`<button class="open-paus
 export const PauseType = ({ type, queue }) => opener('Pause type…',
   (close) => html`<${TypeDialog} type=${type} queue=${queue} close=${close} />`, `Pause type ${type}`);
 
+/** For a type that does no harm, but crowds one queue. @param {{ type: string, queue: string }} props */
+export const PauseTypeInQueue = ({ type, queue }) => opener('Pause type…', (close) => html`
+  <${PauseForm} title=${`Pause ${type}?`} part=${{ type }} queues=${[queue]} close=${close}>
+    <p class="bulk-scope">Only in the queue <b>${queue}</b></p>
+  <//>`, `Pause type ${type}`);
+
 /**
  * Names the key by its job, so that it may be masked.
  * @param {{ job: { id: string, type?: string, queue: string, concurrencyKey: string } }} props

@@ -3,7 +3,7 @@
 import { html, useState } from './preact.js';
 import { many, number } from './format.js';
 import { Table } from './parts.js';
-import { ConcurrencyKey, PauseKey, PauseType } from './pause-part.js';
+import { ConcurrencyKey, PauseKey, PauseTypeInQueue } from './pause-part.js';
 import { PausedParts } from './pauses.js';
 import { link } from './route.js';
 
@@ -20,12 +20,19 @@ const percent = (share, sample) => `${Math.floor(100 * share.jobs / sample.jobs)
 /** @param {Share} share */
 const Name = ({ type, concurrencyKey }) => type ?? html`key <${ConcurrencyKey} value=${concurrencyKey} />`;
 
+/** The largest of even shares would read as blame. @type {(share: Share, sample: Sample) => unknown} */
+function majority(share, sample) {
+  if (2 * share.jobs > sample.jobs) {
+    return html`<b><${Name} ...${share} /></b> (${percent(share, sample)})`;
+  }
+  return share.type ? many(sample.typeCount, 'type') : many(sample.keyCount, 'key');
+}
+
 /** @param {{ state: string, sample: Sample }} props */
 const Largest = ({ state, sample }) => html`
   <span>
     ${STATES[state]}${sample.capped && ' (sample)'}:
-    ${[sample.types[0], sample.keys[0]].filter(Boolean).map((share, index) => html`
-      ${index ? ', ' : ' '}<b><${Name} ...${share} /></b> (${percent(share, sample)})`)}
+    ${[sample.types[0], sample.keys[0]].filter(Boolean).map((share, index) => [index ? ', ' : ' ', majority(share, sample)])}
   </span>`;
 
 /** @param {Sample} sample */
@@ -43,7 +50,7 @@ function ShareTable({ queue, state, sample }) {
     { name: 'jobs', kind: 'number', cell: ({ jobs }) => number(jobs) },
     { name: 'share', kind: 'number', cell: (share) => percent(share, sample) },
     { name: '', kind: 'buttons', cell: ({ type, concurrencyKey, keyOf }) => (keyOf
-      ? html`<${PauseKey} job=${{ id: keyOf, queue, concurrencyKey }} />` : html`<${PauseType} type=${type} queue=${queue} />`) },
+      ? html`<${PauseKey} job=${{ id: keyOf, queue, concurrencyKey }} />` : html`<${PauseTypeInQueue} type=${type} queue=${queue} />`) },
   ];
   const more = unlisted(sample);
   return html`

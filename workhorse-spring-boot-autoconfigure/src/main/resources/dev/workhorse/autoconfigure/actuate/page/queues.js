@@ -12,6 +12,7 @@ import { QueueShares } from './queue-shares.js';
 import { Controls, PauseNote } from './queue.js';
 import { withRetrying } from './retrying.js';
 import { link } from './route.js';
+import { SharedSlotsHint } from './store.js';
 
 /** @typedef {import('./search.js').Criteria} Criteria */
 /**
@@ -86,4 +87,5 @@ export const View = ({ route: { filter }, data }) => html`
   ${data.items.length > 0 && html`<ul class="queues">${data.items.map((usage) => html`<${Row} key=${usage.queue} ...${usage} />`)}</ul>`}
   ${data.capped && html`<p class="hint">Counting stopped early, so queues without a node may be missing.</p>`}
   <${Next} view="queues" filter=${filter} page=${data} first="First" next="Next" />
+  <${SharedSlotsHint} />
   <${HowToAct} />`;

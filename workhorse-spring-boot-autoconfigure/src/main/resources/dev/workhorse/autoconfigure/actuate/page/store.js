@@ -13,5 +13,7 @@ export const showsAllStores = hasStores && !store;
 /** Says in a dialog whose jobs it changes. */
 export const StoreHint = () => store && html`<p class="hint">In store <strong>${store}</strong></p>`;
 
+export const SharedSlotsHint = () => store && html`<p class="hint">All stores share the slots. Only those that this store uses count as busy.</p>`;
+
 /** @param {string | null} name */
 export const storeQuery = (name) => (name ? `?store=${encodeURIComponent(name)}` : '');

@@ -91,7 +91,7 @@ public final class QueueUsageRoutes {
 		NavigableMap<String, QueueDescriptor> queues = new TreeMap<>();
 		for (QueueDescriptor queue : view.queues(pauses.ofParts().keySet(), pauses.ofQueues())) {
 			Instant readySince = queue.readySince();
-			boolean first = queue.paused() != null || pauses.ofParts().containsKey(queue.queue())
+			boolean first = queue.paused() != null || pauses.concern(queue.queue())
 					|| (readySince != null && !readySince.isAfter(longAgo));
 			if (queue.queue().toLowerCase(Locale.ROOT).contains(nameContains.toLowerCase(Locale.ROOT))) {
 				queues.put(((first) ? FIRST_GROUP : SECOND_GROUP) + queue.queue(), queue);
@@ -128,6 +128,14 @@ public final class QueueUsageRoutes {
 	}
 
 	private record Pauses(List<QueuePause> ofQueues, Map<String, List<PartPause>> ofParts) {
+
+		// A type is usually paused in every queue, but has jobs in only one.
+		boolean concern(String queue) {
+			return this.ofParts.getOrDefault(queue, List.of())
+				.stream()
+				.anyMatch((pause) -> pause.waitingJobs() > 0 || pause.part().concurrencyKey() != null);
+		}
+
 	}
 
 	private record Slots(long busy, long total, boolean runsBatches) {
