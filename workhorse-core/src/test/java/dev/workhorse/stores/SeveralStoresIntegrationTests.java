@@ -31,6 +31,7 @@ import dev.workhorse.JobStoreException;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.Subscription;
 import dev.workhorse.internal.maintenance.Review;
+import dev.workhorse.internal.operations.attention.NextStep;
 import dev.workhorse.internal.operations.reports.StoreReports;
 import dev.workhorse.internal.schema.JobSchema;
 import dev.workhorse.internal.setup.SetupWarnings;
@@ -132,6 +133,37 @@ class SeveralStoresIntegrationTests {
 		};
 		Polling.await("the success").until(() -> node.inStore("c", successes) == 1);
 		assertThat(node.inStore("a", successes)).isZero();
+	}
+
+	@Test
+	void storeWhoseSlotsAnotherStoreHasSaysSoAndRunsWithMoreSlots() {
+		String queue = first.unique("shared");
+		CompletableFuture<String> answer = new CompletableFuture<>();
+		Workhorse node = start(this.tenants.builder()
+			.workOn(queue, 1)
+			.handler(HandlerDefinition.of(this.type, String.class, (payload, job) -> {
+				this.ran.add(payload);
+				return answer.get();
+			})));
+		node.inStore("a", () -> node.queue().enqueue(this.type, "slow", EnqueueOptions.defaults().queue(queue)));
+		awaitRuns("slow");
+		UUID late = node.inStore("c",
+				() -> node.queue().enqueue(this.type, "late", EnqueueOptions.defaults().queue(queue)));
+		first.jdbc().update("update c.job_run set run_at = run_at - interval '1 minute' where job_id = ?", late);
+		Polling.await("the advice").until(() -> node.inStore("c", () -> {
+			Loops.of(node).heartbeat();
+			return node.jobs()
+				.issues()
+				.items()
+				.stream()
+				.anyMatch((issue) -> issue.nextStep().endsWith(NextStep.OTHER_STORES.text()));
+		}));
+
+		node.inStore("c", () -> node.jobs().overrideLimits(queue, QueueLimits.none().withConcurrency(2), ADA));
+		awaitRuns("slow", "late");
+		answer.complete("done");
+		node.inStore("c", () -> node.jobs().overrideLimits(queue, QueueLimits.none(), ADA));
+		node.stop(MINUTE);
 	}
 
 	@Test

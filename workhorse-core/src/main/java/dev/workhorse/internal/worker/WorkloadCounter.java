@@ -66,6 +66,8 @@ final class WorkloadCounter implements WorkhorseListener {
 		ObjectNode json = JsonNodeFactory.instance.objectNode()
 			.put("slots", queues.stream().mapToInt(QueueDispatcher::slots).sum())
 			.put("busy", queues.stream().mapToInt(WorkloadCounter::busySlots).sum());
+		ArrayNode filled = json.putArray("filledByOtherStores");
+		queues.stream().filter(QueueDispatcher::isFilledByOtherStores).map(QueueDispatcher::queue).forEach(filled::add);
 		ArrayNode attempts = json.putArray("attempts");
 		recentAttemptsByType().forEach((type, tally) -> attempts.addObject()
 			.put("type", type)

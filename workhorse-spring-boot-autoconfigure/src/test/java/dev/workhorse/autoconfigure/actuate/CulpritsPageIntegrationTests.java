@@ -227,8 +227,8 @@ class CulpritsPageIntegrationTests {
 		assertThat(this.issues.text()).contains("default hangs", "The key globex has 4 of 4 hanging jobs");
 		takeStep("Pause key…");
 		confirmPause();
-		this.issues.read("late", NextStep.BLOCKED);
-		this.issues.choose("Abort and run again…");
+		this.issues.read("late", NextStep.HANGING_KEY_PAUSED);
+		takeStep("Abort and run again…");
 		page.confirm("Abort 4 jobs and run again");
 		this.browser.click("Close");
 		Polling.await("the other key").until(() -> quickJobsDone() == 2);

@@ -45,7 +45,7 @@ final class FailureCulprits {
 	private static final Duration MIN_DURATION_OF_A_SLOW_FAILURE = Duration.ofSeconds(4);
 
 	/** These steps of a late queue stay, however its attempts fail. */
-	private static final Set<NextStep> FIXED_STEPS = Set.of(NextStep.ORDERED, NextStep.STALLED,
+	private static final Set<NextStep> FIXED_STEPS = Set.of(NextStep.ORDERED, NextStep.STALLED, NextStep.OTHER_STORES,
 			NextStep.BLOCKED_BY_LINGERING);
 
 	private final PreChecks checks;
@@ -178,7 +178,8 @@ final class FailureCulprits {
 		return switch (usual.kind()) {
 			case RETRYING, SLOW_FAILURES ->
 				((this.pauses.isPaused(key.jobId())) ? NextStep.FAILING_KEY_PAUSED : NextStep.FAILING_KEY).advice();
-			case HANGING, BLOCKED -> (this.pauses.isPaused(key.jobId())) ? usual : NextStep.HANGING_KEY.advice();
+			case HANGING, BLOCKED ->
+				((this.pauses.isPaused(key.jobId())) ? NextStep.HANGING_KEY_PAUSED : NextStep.HANGING_KEY).advice();
 			default -> usual;
 		};
 	}

@@ -39,6 +39,9 @@ final class LateBacklogs {
 
 	private static final SqlStatement FIND_BATCH_SIZE = SqlStatement.load(LateBacklogs.class, "find-batch-size.sql");
 
+	private static final SqlStatement FIND_SLOTS_OF_OTHER_STORES = SqlStatement.load(LateBacklogs.class,
+			"find-slots-of-other-stores.sql");
+
 	private static final int MAX_SUCCESSES_SCANNED = 500;
 
 	/**
@@ -89,7 +92,7 @@ final class LateBacklogs {
 				.with(new Culprit(Culprit.Dimension.KEY, Culprit.Measure.ORDER, first, shares.ready()));
 		}
 		if (holds.isEmpty() && shares.running().jobs() == 0 && !hasJustSucceeded(queue)) {
-			return issue.with(NextStep.STALLED.advice().because("None of its jobs runs.")).with(LateCause.NOT_CLAIMED);
+			return issue.with(adviceWhileNothingRuns(queue)).with(LateCause.NOT_CLAIMED);
 		}
 		QueueTuning tuning = this.jobs.limits(queue);
 		Instant tunedAt = tuning.changes()
@@ -120,6 +123,14 @@ final class LateBacklogs {
 				|| !this.transaction
 					.query(FIND_RETRYING_JOB, new MapSqlParameterSource("job_id", first), (row, index) -> true)
 					.isEmpty();
+	}
+
+	private Advice adviceWhileNothingRuns(String queue) {
+		boolean hasSlots = this.transaction
+			.query(FIND_SLOTS_OF_OTHER_STORES, new MapSqlParameterSource("queue", queue), (row, index) -> true)
+			.isEmpty();
+		return (hasSlots) ? NextStep.STALLED.advice().because("None of its jobs runs.")
+				: NextStep.OTHER_STORES.advice().because("Other job stores have all of its slots.");
 	}
 
 	// Between two claims of quick jobs, none is running.

@@ -2,6 +2,8 @@ package dev.workhorse.internal.operations.workload;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Types;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -10,6 +12,7 @@ import dev.workhorse.internal.operations.workload.NodeReport.Workload;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.QueuePart;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
@@ -22,6 +25,9 @@ public final class Workloads {
 	private static final SqlStatement LIST_WORKLOADS = SqlStatement.load(Workloads.class, "list-workloads.sql");
 
 	private static final SqlStatement PREVIEW_ABORT = SqlStatement.load(Workloads.class, "preview-abort.sql");
+
+	private static final SqlStatement LIST_RUNNING_JOBS_OF_KEY = SqlStatement.load(Workloads.class,
+			"list-running-jobs-of-key.sql");
 
 	private final CallerTransaction transaction;
 
@@ -47,6 +53,19 @@ public final class Workloads {
 		}
 		return new Workload(row.getInt("slots"), row.getInt("busy"), row.getLong("succeeded"), row.getLong("failed"),
 				SqlValues.texts(row, "failing_types"));
+	}
+
+	/**
+	 * List the running jobs of a part that has a concurrency key, however long its
+	 * backlog is.
+	 */
+	public List<UUID> runningJobsOfKey(QueuePart part, int max) {
+		MapSqlParameterSource values = new MapSqlParameterSource("queue", part.queue())
+			.addValue("concurrency_key", part.concurrencyKey())
+			.addValue("type", part.type(), Types.VARCHAR)
+			.addValue("max_rows", max);
+		return this.transaction.queryMany(LIST_RUNNING_JOBS_OF_KEY, values,
+				(row, index) -> row.getObject("job_id", UUID.class));
 	}
 
 	/**

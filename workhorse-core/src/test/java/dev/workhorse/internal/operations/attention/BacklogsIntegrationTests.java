@@ -11,8 +11,10 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.StoreReports;
 import dev.workhorse.internal.operations.shares.Share;
 import dev.workhorse.internal.operations.shares.Shares;
+import dev.workhorse.internal.operations.workload.Workloads;
 import dev.workhorse.internal.worker.dispatch.QueueDispatcher;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Issue;
@@ -69,6 +71,11 @@ class BacklogsIntegrationTests extends AbstractFleetTests {
 		assertThat(culprit.sample().keys()).extracting(Share::name, Share::jobs)
 			.containsExactly(tuple("globex", 4_995L), tuple("acme", 3L));
 		assertThat(culprit.sample()).returns(5_000L, Shares::jobs).returns(true, Shares::capped);
+
+		Workloads workloads = StoreReports.of(this.web).workloads();
+		assertThat(workloads.runningJobsOfKey(QueuePart.ofKey("default", "globex"), 10)).hasSize(2);
+		assertThat(workloads.runningJobsOfKey(QueuePart.ofKey("default", "acme"), 10)).isEmpty();
+		assertThat(workloads.runningJobsOfKey(QueuePart.ofTypeAndKey("default", "mail", "globex"), 10)).isEmpty();
 	}
 
 	@Test

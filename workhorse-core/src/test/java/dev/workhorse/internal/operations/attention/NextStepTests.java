@@ -35,12 +35,15 @@ class NextStepTests {
 
 	private static final Path WITH_TIMEOUTS = WITH_RESTARTS.resolveSibling("SlowFailuresIntegrationTests.java");
 
+	private static final Path WITH_STORES = Path
+		.of("src/test/java/dev/workhorse/stores/SeveralStoresIntegrationTests.java");
+
 	@Test
 	void eachStepIsFollowedByATest() throws IOException {
 		String tests = Files.readString(IN_A_BROWSER) + Files.readString(ON_OWN_SERVERS)
 				+ Files.readString(HANGING_IN_A_BROWSER) + Files.readString(WITH_RESTARTS)
 				+ Files.readString(WITH_CRASHES) + Files.readString(WITH_EVENTS) + Files.readString(WITH_PAUSED_PARTS)
-				+ Files.readString(WITH_CULPRITS) + Files.readString(WITH_TIMEOUTS);
+				+ Files.readString(WITH_CULPRITS) + Files.readString(WITH_TIMEOUTS) + Files.readString(WITH_STORES);
 		assertThat(NextStep.values()).as("steps that no test follows")
 			.filteredOn((step) -> !Pattern.compile("(NextStep\\.|, )" + step.name() + "\\b").matcher(tests).find())
 			.isEmpty();

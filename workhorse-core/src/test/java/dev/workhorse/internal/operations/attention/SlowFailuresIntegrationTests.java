@@ -56,7 +56,7 @@ class SlowFailuresIntegrationTests extends AbstractFleetTests {
 		assertThat(late().details(LateCause.class)).isEmpty();
 
 		this.web.jobs().partPauses().pause(QueuePart.ofKey("default", "initech"), new Audit("ada", "timeouts"));
-		assertThat(step()).isEqualTo(NextStep.BLOCKED);
+		assertThat(step()).isEqualTo(NextStep.HANGING_KEY_PAUSED);
 		this.timeouts.release(SLOTS);
 		this.fleet.workUntil(() -> succeeded("webhook") == 1);
 		assertThat(kinds()).doesNotContain("late");

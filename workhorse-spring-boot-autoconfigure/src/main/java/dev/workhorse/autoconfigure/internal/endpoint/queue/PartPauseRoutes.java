@@ -16,15 +16,13 @@ import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Refusal;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
+import dev.workhorse.internal.operations.reports.StoreReports;
 import dev.workhorse.operations.Audit;
-import dev.workhorse.operations.JobFilter;
-import dev.workhorse.operations.JobState;
-import dev.workhorse.operations.JobSummary;
 import dev.workhorse.operations.Jobs;
-import dev.workhorse.operations.Page;
 import dev.workhorse.operations.PartPause;
 import dev.workhorse.operations.PartPauses;
 import dev.workhorse.operations.QueuePart;
+import dev.workhorse.runtime.Workhorse;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
@@ -40,6 +38,8 @@ public final class PartPauseRoutes {
 
 	private static final Parameter<UUID> PAUSE_ID = Parameter.of("pauseId", UUID.class).asFilter();
 
+	private final Workhorse workhorse;
+
 	private final Jobs jobs;
 
 	private final ConcurrencyKeys keys;
@@ -48,7 +48,8 @@ public final class PartPauseRoutes {
 
 	private final PartPauseView view;
 
-	public PartPauseRoutes(Jobs jobs, ConcurrencyKeys keys) {
+	public PartPauseRoutes(Workhorse workhorse, Jobs jobs, ConcurrencyKeys keys) {
+		this.workhorse = workhorse;
 		this.jobs = jobs;
 		this.keys = keys;
 		this.queueNameCheck = new QueueNameCheck(jobs);
@@ -91,14 +92,8 @@ public final class PartPauseRoutes {
 
 	// A caller who typed the key has no job for the filter keyOf, so an abort needs ids.
 	private ExtendedDescriptor withRunningJobs(ExtendedDescriptor answer, QueuePart part) {
-		Page<JobSummary> running = this.jobs
-			.list(new JobFilter(part.queue(), part.type(), JobState.RUNNING, null, null, null), null, Bounds.MAX_PAGE);
-		List<UUID> ids = running.items()
-			.stream()
-			.map(JobSummary::id)
-			.filter((id) -> Objects.equals(this.keys.of(id), part.concurrencyKey()))
-			.toList();
-		return answer.with("runningJobIds", ids).with("capped", running.next() != null);
+		List<UUID> ids = StoreReports.of(this.workhorse).workloads().runningJobsOfKey(part, Bounds.MAX_PAGE);
+		return answer.with("runningJobIds", ids).with("capped", ids.size() == Bounds.MAX_PAGE);
 	}
 
 	private ActionDescriptor resume(RouteRequest request) {

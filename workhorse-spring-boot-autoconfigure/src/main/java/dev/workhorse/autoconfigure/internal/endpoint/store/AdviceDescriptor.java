@@ -26,6 +26,7 @@ record AdviceDescriptor(String facts, String step, String more, @Nullable String
 			case TAKE_TURNS -> "take-turns";
 			case FAILING_KEY, HANGING_KEY, FLOODING_TYPE -> "pause";
 			case FAILING_KEY_PAUSED -> "resume";
+			case HANGING_KEY_PAUSED -> "abort";
 			case SICK_NODE -> "look-at-node";
 			case SICK_NODE_GONE -> "run-again";
 			case LATE, LIMIT_REACHED, RATE_USED_UP -> "raise-limit";
