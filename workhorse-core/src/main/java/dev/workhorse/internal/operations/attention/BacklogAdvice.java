@@ -36,6 +36,8 @@ final class BacklogAdvice {
 	 */
 	private static final int MANY_KEYS = 4;
 
+	private static final int MIN_FACTOR_OF_A_FLOOD = 3;
+
 	private final QueueShares shares;
 
 	private final QueueTuning tuning;
@@ -59,7 +61,20 @@ final class BacklogAdvice {
 	}
 
 	Optional<Culprit> culprit() {
-		return culprit(Dimension.KEY).or(() -> culprit(Dimension.TYPE));
+		return culprit(Dimension.KEY).or(this::largestOfSeveralFloods).or(() -> culprit(Dimension.TYPE));
+	}
+
+	// A few keys flood together if they have most of the backlog, and the others are far
+	// smaller on average.
+	private Optional<Culprit> largestOfSeveralFloods() {
+		Shares ready = this.shares.ready();
+		return ready.keys().stream().findFirst().filter((largest) -> {
+			List<Share> large = ready.keys().stream().filter((key) -> 2 * key.jobs() >= largest.jobs()).toList();
+			long jobs = large.stream().mapToLong(Share::jobs).sum();
+			long otherKeys = ready.keyCount() - large.size();
+			return Measure.BACKLOG.isMost(jobs, ready.jobs())
+					&& MIN_FACTOR_OF_A_FLOOD * (ready.jobsWithKey() - jobs) < largest.jobs() * otherKeys;
+		}).map((largest) -> new Culprit(Dimension.KEY, Measure.BACKLOG, largest, ready));
 	}
 
 	// Slow jobs come first, because the largest backlog may belong to their victim.
@@ -85,6 +100,10 @@ final class BacklogAdvice {
 		if (key.isPresent()) {
 			return (!keysTakeTurns() || key.get().measure() == Measure.SLOTS)
 					? NextStep.TAKE_TURNS.advice(this.backlog.suggestedLimitPerKey()) : keepLimitPerKey();
+		}
+		if (!keysTakeTurns() && largestOfSeveralFloods().isPresent()) {
+			return NextStep.TAKE_TURNS.advice(this.backlog.suggestedLimitPerKey())
+				.because("A few keys have most of its backlog.");
 		}
 		if (isHeldBy("rate-limit-per-key")) {
 			return (manyKeysWait()) ? raiseRate("rate-limit-per-key", this.limits.ratePerKey()) : keepLimitPerKey();

@@ -25,7 +25,7 @@ public record Culprit(Dimension dimension, Measure measure, Share share, Shares 
 			.stream()
 			.findFirst()
 			.map((share) -> new Culprit(dimension, measure, share, sample))
-			.filter((culprit) -> sample.jobs() >= measure.minSample && culprit.fraction() >= measure.minFraction);
+			.filter((culprit) -> measure.isMost(culprit.share().jobs(), sample.jobs()));
 	}
 
 	double fraction() {
@@ -84,6 +84,10 @@ public record Culprit(Dimension dimension, Measure measure, Share share, Shares 
 		Measure(int minSample, double minFraction) {
 			this.minSample = minSample;
 			this.minFraction = minFraction;
+		}
+
+		boolean isMost(long part, long sample) {
+			return sample >= this.minSample && part >= this.minFraction * sample;
 		}
 
 	}

@@ -37,7 +37,9 @@ class BacklogAdviceTests {
 			too few jobs to blame      | a:9             | b:8 c:8         |       |         | LATE
 			all keys at a tight limit  | a:9 b:9 c:9 d:9 | a:1 b:1 c:1     | 1     |         | LIMIT_REACHED
 			all keys, and no idle slot | a:9 b:9 c:9 d:9 | a:4 b:4 c:4 d:3 | 8     |         | LATE
-			two floods fill all slots  | a:500 b:450 c:1 | a:8 b:8         | 8     |         | KEY_AT_LIMIT
+			two floods fill all slots  | a:500 b:450 c:1 | a:8 b:8         | 8     | a       | KEY_AT_LIMIT
+			two floods without a limit | a:500 b:450 c:9 | a:8 b:8         |       | a       | TAKE_TURNS
+			keys of different sizes    | a:50 b:40 c:20  | a:8 b:8         |       |         | LATE
 			a key waits for a slot     | a:2             | b:8 c:8         | 8     |         | LATE
 			""")
 	void stepFitsTheCulprit(String name, String ready, String running, Integer limit, String culprit, NextStep step) {
