@@ -265,6 +265,7 @@ class CulpritsPageIntegrationTests {
 		this.workers.add(List.of(HandlerDefinition.of("pdf", String.class, (name, job) -> this.done.add(name))));
 		enqueue("pdf", "quick", 1, EnqueueOptions.defaults());
 		Polling.await("the healthy node").until(() -> quickJobsDone() == 1);
+		awaitJobs("running", 4);
 		this.workers.pass(HOUR.multipliedBy(2));
 		this.issues.read("hanging", NextStep.SICK_NODE, "shop@b");
 		this.workers.stopOldest();

@@ -1,6 +1,7 @@
 package dev.workhorse.internal.operations.attention;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -61,20 +62,31 @@ final class BacklogAdvice {
 	}
 
 	Optional<Culprit> culprit() {
-		return culprit(Dimension.KEY).or(this::largestOfSeveralFloods).or(() -> culprit(Dimension.TYPE));
+		return culprit(Dimension.KEY).or(this::oneOfSeveralKeys).or(() -> culprit(Dimension.TYPE));
 	}
 
-	// A few keys flood together if they have most of the backlog, and the others are far
-	// smaller on average.
-	private Optional<Culprit> largestOfSeveralFloods() {
+	// The largest of several equal keys would change at each look, so this goes by name.
+	private Optional<Culprit> oneOfSeveralKeys() {
+		boolean limited = (isHeldBy("rate-limit-per-key") || moreSlotsWouldStayIdle()) && !manyKeysWait();
+		return largeKeys().stream()
+			.min(Comparator.comparing(Share::name))
+			.filter((key) -> limited || severalKeysFlood())
+			.map((key) -> new Culprit(Dimension.KEY, Measure.BACKLOG, key, this.shares.ready()));
+	}
+
+	private List<Share> largeKeys() {
+		List<Share> keys = this.shares.ready().keys();
+		return keys.stream().filter((key) -> 2 * key.jobs() >= keys.get(0).jobs()).toList();
+	}
+
+	// They have most of the backlog together, and the others are far smaller on average.
+	private boolean severalKeysFlood() {
 		Shares ready = this.shares.ready();
-		return ready.keys().stream().findFirst().filter((largest) -> {
-			List<Share> large = ready.keys().stream().filter((key) -> 2 * key.jobs() >= largest.jobs()).toList();
-			long jobs = large.stream().mapToLong(Share::jobs).sum();
-			long otherKeys = ready.keyCount() - large.size();
-			return Measure.BACKLOG.isMost(jobs, ready.jobs())
-					&& MIN_FACTOR_OF_A_FLOOD * (ready.jobsWithKey() - jobs) < largest.jobs() * otherKeys;
-		}).map((largest) -> new Culprit(Dimension.KEY, Measure.BACKLOG, largest, ready));
+		List<Share> large = largeKeys();
+		long jobs = large.stream().mapToLong(Share::jobs).sum();
+		long otherKeys = ready.keyCount() - large.size();
+		return Measure.BACKLOG.isMost(jobs, ready.jobs())
+				&& MIN_FACTOR_OF_A_FLOOD * (ready.jobsWithKey() - jobs) < large.get(0).jobs() * otherKeys;
 	}
 
 	// Slow jobs come first, because the largest backlog may belong to their victim.
@@ -101,7 +113,7 @@ final class BacklogAdvice {
 			return (!keysTakeTurns() || key.get().measure() == Measure.SLOTS)
 					? NextStep.TAKE_TURNS.advice(this.backlog.suggestedLimitPerKey()) : keepLimitPerKey();
 		}
-		if (!keysTakeTurns() && largestOfSeveralFloods().isPresent()) {
+		if (!keysTakeTurns() && severalKeysFlood()) {
 			return NextStep.TAKE_TURNS.advice(this.backlog.suggestedLimitPerKey())
 				.because("A few keys have most of its backlog.");
 		}

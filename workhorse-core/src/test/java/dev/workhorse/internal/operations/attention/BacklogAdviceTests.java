@@ -28,8 +28,8 @@ class BacklogAdviceTests {
 			flood under a limit        | a:900           | a:8             | 8     | a       | KEY_AT_LIMIT
 			the same between claims    | a:900 b:1       | a:7 b:2         | 8     | a       | KEY_AT_LIMIT
 			flood that takes turns     | a:900           | a:16            | 16    | a       | KEY_AT_LIMIT
-			two floods under a limit   | a:500 b:450     | a:2 b:2         | 2     |         | KEY_AT_LIMIT
-			a few jobs under a limit   | a:3             | a:2             | 2     |         | KEY_AT_LIMIT
+			two floods under a limit   | a:500 b:450     | a:2 b:2         | 2     | a       | KEY_AT_LIMIT
+			a few jobs under a limit   | a:3             | a:2             | 2     | a       | KEY_AT_LIMIT
 			slow key, large victim     | a:700 b:100     | b:15 a:1        |       | b       | TAKE_TURNS
 			slow key, loose limit      | a:700 b:100     | b:15 a:1        | 16    | b       | TAKE_TURNS
 			slow key after the remedy  | a:700 b:100     | b:8 a:1         | 8     | a       | KEY_AT_LIMIT
@@ -38,7 +38,7 @@ class BacklogAdviceTests {
 			all keys at a tight limit  | a:9 b:9 c:9 d:9 | a:1 b:1 c:1     | 1     |         | LIMIT_REACHED
 			all keys, and no idle slot | a:9 b:9 c:9 d:9 | a:4 b:4 c:4 d:3 | 8     |         | LATE
 			two floods fill all slots  | a:500 b:450 c:1 | a:8 b:8         | 8     | a       | KEY_AT_LIMIT
-			two floods without a limit | a:500 b:450 c:9 | a:8 b:8         |       | a       | TAKE_TURNS
+			two floods without a limit | b:500 a:450 c:9 | a:8 b:8         |       | a       | TAKE_TURNS
 			keys of different sizes    | a:50 b:40 c:20  | a:8 b:8         |       |         | LATE
 			a key waits for a slot     | a:2             | b:8 c:8         | 8     |         | LATE
 			""")

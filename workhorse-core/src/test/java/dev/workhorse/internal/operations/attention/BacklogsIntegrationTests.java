@@ -221,6 +221,7 @@ class BacklogsIntegrationTests extends AbstractFleetTests {
 	}
 
 	private void endMinute() {
+		this.fleet.workUntil(() -> this.mayEnd.getQueueLength() == 2);
 		this.fleet.storeFigures();
 		this.fleet.jump(Duration.ofSeconds(50));
 	}

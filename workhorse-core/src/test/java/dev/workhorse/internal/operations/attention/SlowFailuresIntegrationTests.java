@@ -69,6 +69,7 @@ class SlowFailuresIntegrationTests extends AbstractFleetTests {
 		this.repaired = true;
 		this.timeouts.release(SLOTS);
 		this.fleet.workUntil(() -> succeeded("webhook") == 31 - 2 * SLOTS);
+		this.fleet.workUntil(() -> this.web.jobs().countAwaitingRetry().get("default") == 2 * SLOTS);
 		this.fleet.jump(Duration.ofHours(2));
 		this.fleet.workUntil(() -> succeeded("webhook") == 31);
 		assertThat(kinds()).isEmpty();
