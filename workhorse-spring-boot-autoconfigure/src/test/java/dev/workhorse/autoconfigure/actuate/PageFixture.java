@@ -40,7 +40,10 @@ final class PageFixture implements BeforeAllCallback, AfterEachCallback, AfterAl
 		this.browser = Browser.shared();
 		this.browser.takeComplaints();
 		this.database = TestJobStore.migratedDatabase();
-		this.context = new SpringApplicationBuilder(this.application).properties(TestJobStore.properties(this.database))
+		// Without a main class, Spring Boot would take the test runner's version for the
+		// application's.
+		this.context = new SpringApplicationBuilder(this.application).main(this.application)
+			.properties(TestJobStore.properties(this.database))
 			.properties("server.port=0", "spring.application.name=shop", "spring.main.banner-mode=off",
 					"spring.flyway.enabled=false", "spring.liquibase.enabled=false",
 					"management.endpoints.web.exposure.include=workhorse",
