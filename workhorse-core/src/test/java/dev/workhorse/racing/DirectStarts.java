@@ -89,6 +89,8 @@ final class DirectStarts implements Feature {
 			.map((other) -> other.job)
 			.filter((job) -> history.last(job, claim.at(), (change) -> true)
 				.filter((change) -> change.is(Kind.READY) && change.visibleAt() < claim.transactionStart())
+				// Other jobs go on while a pause has parked this one.
+				.filter((change) -> !history.wasParkedBetween(job, change.at(), claim.at()))
 				.isPresent())
 			.toArray(UUID[]::new);
 		if (request.queue.equals(Round.FREE) && ready.length > MAX_SPARE_SLOTS) {

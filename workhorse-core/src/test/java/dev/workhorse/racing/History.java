@@ -38,6 +38,8 @@ final class History {
 
 	private Map<UUID, List<Run>> runsByJob = Map.of();
 
+	private List<Map.Entry<UUID, Long>> parkings = List.of();
+
 	void add(Call call) {
 		this.calls.add(call);
 	}
@@ -54,6 +56,9 @@ final class History {
 	}
 
 	void load(Database database) {
+		this.parkings = database.jdbc()
+			.query("select * from parking", (row, index) -> Map.entry(row.getObject("job_id", UUID.class),
+					Time.of(row.getTimestamp("at").toInstant())));
 		this.changes = database.jdbc().query("select * from change order by id", (row, index) -> read(row));
 		this.changesByJob = this.changes.stream().collect(Collectors.groupingBy(Change::job));
 		this.requestsByJob = this.requests.stream()
@@ -134,6 +139,13 @@ final class History {
 			.filter((change) -> call.equals(change.call()) && change.is(kinds))
 			.map(Change::job)
 			.collect(Collectors.toSet());
+	}
+
+	boolean wasParkedBetween(UUID job, long from, long until) {
+		return this.parkings.stream()
+			.filter((parking) -> parking.getKey().equals(job))
+			.map(Map.Entry::getValue)
+			.anyMatch((at) -> at >= from && at <= until);
 	}
 
 	boolean has(UUID job, Kind... kinds) {

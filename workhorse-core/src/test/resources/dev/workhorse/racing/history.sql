@@ -11,6 +11,9 @@ create table public.change (
   session text not null default current_setting('application_name')
 );
 
+-- When a pause of its type or key has parked a job, which stays ready.
+create table public.parking (job_id uuid not null, at timestamptz not null default clock_timestamp());
+
 -- The effects of transactional handlers.
 create table public.effect (job_id uuid not null);
 
@@ -39,6 +42,9 @@ begin
   end if;
   if new.run_at <> old.run_at and new.state = old.state then
     insert into public.change (job_id, kind) values (new.job_id, 'moved');
+  end if;
+  if -new.priority > workhorse.last_claimed_rank() then
+    insert into public.parking (job_id) values (new.job_id);
   end if;
   if new.cancel_request is not null and old.cancel_request is null then
     insert into public.change (job_id, kind) values (new.job_id, 'asked_to_stop');
