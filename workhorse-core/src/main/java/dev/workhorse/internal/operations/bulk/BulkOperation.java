@@ -20,15 +20,17 @@ interface BulkOperation {
 	Effect effect();
 
 	/**
-	 * Whether the operation locks its jobs itself, and then checks them again.
+	 * Try to lock jobs whose handlers may hold these locks themselves.
+	 * @return whether all that the operation needs is locked; if not, nothing is, and the
+	 * caller waits for the jobs as usual
 	 */
-	default boolean locksItsJobs() {
-		return effect().locksRelatives();
+	default boolean lockPastHandlers(Session session, PreparedAction action, List<UUID> jobIds) {
+		return false;
 	}
 
 	/**
 	 * Change the eligible jobs of one transaction (a slice). The caller has locked them,
-	 * unless the operation {@linkplain #locksItsJobs locks its jobs itself}.
+	 * unless the operation {@linkplain Effect#locksRelatives locks its jobs itself}.
 	 */
 	Changes apply(Session session, Slice slice);
 

@@ -19,7 +19,8 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * Locks running jobs in order to stop their handlers. A hanging handler may hold these
  * locks itself, or block the transaction that does. So this class never waits in the
  * database. It keeps trying for a limited time, and asks the nodes to roll the handlers
- * back.
+ * back. If that does not help, it leaves the jobs unlocked, and the caller waits for them
+ * as for any locked job.
  */
 final class AttemptLocks {
 
@@ -50,23 +51,23 @@ final class AttemptLocks {
 	}
 
 	/**
-	 * Lock those of the given jobs that are running. An unrelated transaction is waited
-	 * for at least until the leases end.
+	 * Lock those of the given jobs that are running.
 	 * @param startedBy the latest start of an attempt
+	 * @return whether all are locked
 	 */
-	Result lockForAbort(List<UUID> jobIds, Instant startedBy) {
+	boolean lockForAbort(List<UUID> jobIds, Instant startedBy) {
 		Running running = findRunning(jobIds, startedBy.toString());
-		return lock(running.attempts(), false, GRACE, MAX_WAIT_FOR_NODES.plus(running.restOfLease()));
+		return lock(running.attempts(), Purpose.ABORT, GRACE, MAX_WAIT_FOR_NODES.plus(running.restOfLease()));
 	}
 
 	/**
 	 * Lock a job if it is running. Unlike an abort, an interrupt lets the handler finish
-	 * and commit. So it is rolled back only if the lock outlasts the lease, which no
-	 * heartbeat can renew meanwhile.
+	 * and commit. So it is rolled back only if the lock outlasts the lease, and if the
+	 * handler may have taken that lock.
 	 */
 	void lockForInterrupt(UUID jobId) {
 		Running running = findRunning(List.of(jobId), "infinity");
-		lock(running.attempts(), false, GRACE.plus(running.restOfLease()), MAX_WAIT_FOR_NODES);
+		lock(running.attempts(), Purpose.INTERRUPT, GRACE.plus(running.restOfLease()), MAX_WAIT_FOR_NODES);
 	}
 
 	private Running findRunning(List<UUID> jobIds, String startedBy) {
@@ -84,28 +85,35 @@ final class AttemptLocks {
 	}
 
 	/**
-	 * Strengthen the locks of {@link #lockForAbort}, so that the attempts have no
-	 * uncommitted step.
+	 * Strengthen the locks on running jobs, so that their attempts have no uncommitted
+	 * step.
 	 */
-	Result excludeSteps(List<Lease> attempts) {
-		return lock(attempts, true, Duration.ZERO, MAX_WAIT_FOR_NODES);
+	void excludeSteps(List<UUID> jobIds) {
+		lock(findRunning(jobIds, "infinity").attempts(), Purpose.EXCLUDE_STEPS, Duration.ZERO, MAX_WAIT_FOR_NODES);
 	}
 
-	private Result lock(List<Lease> attempts, boolean excludesSteps, Duration grace, Duration maxWait) {
+	private boolean lock(List<Lease> attempts, Purpose purpose, Duration grace, Duration maxWait) {
+		// This thread itself may be in the way. The caller's wait then fails soon, and
+		// says why.
+		if (this.session.suspendedTransactionHasLocks()) {
+			return false;
+		}
 		if (attempts.isEmpty()) {
-			return new Result(List.of(), List.of());
+			return true;
 		}
-		MapSqlParameterSource values = Lease.values(attempts).addValue("excludes_steps", excludesSteps);
+		MapSqlParameterSource values = Lease.values(attempts)
+			.addValue("excludes_steps", purpose == Purpose.EXCLUDE_STEPS)
+			.addValue("interrupts", purpose == Purpose.INTERRUPT);
 		Deadline endOfGrace = Deadline.after(grace);
-		Result result = tryLockAllOrNone(values);
-		while (!result.isComplete() && endOfGrace.pauseBeforeNextTry()) {
-			result = tryLockAllOrNone(values);
+		boolean locked = tryLockAllOrNone(values);
+		while (!locked && endOfGrace.pauseBeforeNextTry()) {
+			locked = tryLockAllOrNone(values);
 		}
-		return (result.isComplete()) ? result : this.session.allOrNothing(() -> askNodesAndLock(values, maxWait));
+		return locked || this.session.allOrNothing(() -> askNodesAndLock(values, maxWait));
 	}
 
 	// Asks all attempts, because the handler of one may have locked the job of another.
-	private Result askNodesAndLock(MapSqlParameterSource values, Duration maxWait) {
+	private boolean askNodesAndLock(MapSqlParameterSource values, Duration maxWait) {
 		Deadline end = Deadline.after(maxWait);
 		int announced = 0;
 		do {
@@ -114,50 +122,34 @@ final class AttemptLocks {
 				this.wakeUps.revokeClaimsAhead();
 				announced = asked;
 			}
-			Result result = tryLockAllOrNone(values);
-			if (result.isComplete()) {
-				return result;
+			if (tryLockAllOrNone(values)) {
+				return true;
 			}
 		}
 		while (end.pauseBeforeNextTry());
 		this.session.rollBackToSavepoint();
-		return tryLock(values);
+		return false;
 	}
 
-	private Result tryLockAllOrNone(MapSqlParameterSource values) {
+	private boolean tryLockAllOrNone(MapSqlParameterSource values) {
 		return this.session.allOrNothing(() -> {
-			Result result = tryLock(values);
-			if (!result.isComplete()) {
+			List<Boolean> locked = this.session.jdbc()
+				.withGenericPlans()
+				.query(TRY_LOCK_ATTEMPTS, values, (row, index) -> row.getBoolean("locked"));
+			if (locked.contains(false)) {
 				this.session.rollBackToSavepoint();
+				return false;
 			}
-			return result;
+			return true;
 		});
-	}
-
-	private Result tryLock(MapSqlParameterSource values) {
-		List<Lease> locked = new ArrayList<>();
-		List<Lease> busy = new ArrayList<>();
-		this.session.jdbc()
-			.withGenericPlans()
-			.forEachRow(TRY_LOCK_ATTEMPTS, values,
-					(row) -> ((row.getBoolean("locked")) ? locked : busy).add(Lease.of(row, 0)));
-		return new Result(locked, busy);
 	}
 
 	private record Running(List<Lease> attempts, Duration restOfLease) {
 	}
 
-	/**
-	 * The attempts that are still running.
-	 *
-	 * @param locked those that this transaction has locked
-	 * @param busy those that another transaction keeps locked
-	 */
-	record Result(List<Lease> locked, List<Lease> busy) {
+	private enum Purpose {
 
-		boolean isComplete() {
-			return this.busy.isEmpty();
-		}
+		ABORT, EXCLUDE_STEPS, INTERRUPT
 
 	}
 

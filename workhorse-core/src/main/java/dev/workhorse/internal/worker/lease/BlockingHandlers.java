@@ -2,10 +2,12 @@ package dev.workhorse.internal.worker.lease;
 
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 
 import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.recording.AttemptTransactions;
 import dev.workhorse.internal.worker.recording.OwnedAttempts;
 import dev.workhorse.internal.worker.recording.PostgresAttempts;
 
@@ -28,7 +30,8 @@ final class BlockingHandlers {
 	}
 
 	/**
-	 * Roll back the handlers that an abort or an interrupt is waiting for.
+	 * Roll back the handlers that an abort or an interrupt is waiting for. An interrupt
+	 * spares a handler that has locked no job, because that one may still commit.
 	 */
 	void rollBackIfAsked() {
 		List<Attempt> inTransaction = this.ownedAttempts.all()
@@ -36,9 +39,13 @@ final class BlockingHandlers {
 			.filter((attempt) -> attempt.thread().isRunningHandler()
 					&& (attempt.definition().transactional() || attempt.thread().mayHaveLockedJobs()))
 			.toList();
-		Set<Lease> asked = this.attempts.transactions()
-			.findAskedToUnlock(inTransaction.stream().map(Attempt::lease).toList());
-		inTransaction.stream().filter((attempt) -> asked.contains(attempt.lease())).forEach(this::rollBack);
+		List<Attempt> locking = inTransaction.stream().filter((each) -> each.thread().mayHaveLockedJobs()).toList();
+		AttemptTransactions transactions = this.attempts.transactions();
+		Set<Lease> aborted = transactions.findAskedToUnlock(inTransaction.stream().map(Attempt::lease).toList());
+		List<UUID> interrupted = transactions.findAwaitedByInterrupt(locking.stream().map(Attempt::jobId).toList());
+		inTransaction.stream()
+			.filter((attempt) -> aborted.contains(attempt.lease()) || interrupted.contains(attempt.jobId()))
+			.forEach(this::rollBack);
 	}
 
 	private void rollBack(Attempt attempt) {

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 
 import dev.workhorse.handler.LeaseLostException;
 import dev.workhorse.internal.durable.Lease;
@@ -74,12 +75,20 @@ public final class AttemptTransactions {
 	}
 
 	/**
-	 * Find the attempts that must roll back, because an abort or an interrupt is waiting
-	 * to lock their jobs.
+	 * Find the attempts that must roll back, because an abort is waiting to lock their
+	 * jobs.
 	 */
 	public Set<Lease> findAskedToUnlock(List<Lease> leases) {
 		return (leases.isEmpty()) ? Set.of()
 				: Set.copyOf(this.jdbc.query(FIND_ASKED_TO_UNLOCK, Lease.values(leases), Lease::of));
+	}
+
+	/**
+	 * Find the jobs that an interrupt has been waiting to lock for a whole lease.
+	 */
+	public List<UUID> findAwaitedByInterrupt(List<UUID> jobIds) {
+		List<Lease> marks = jobIds.stream().map((jobId) -> new Lease(jobId, 0)).toList();
+		return findAskedToUnlock(marks).stream().map(Lease::jobId).toList();
 	}
 
 	/**

@@ -2,7 +2,7 @@
 -- down, each job keeps its position in the queue, and the attempt is not counted. The handler may keep running, so it
 -- is recorded in lingering_handler until it returns. The job_event row has the attempt's fencing token (fence), by
 -- which the node learns that the attempt was aborted. Returns the jobs, each with its cancellation request, if any.
--- Locks: the job_run rows for update. The caller holds these locks already, and those of the jobs.
+-- Locks: the job_run rows for update, which waits for a step that is being stored. The caller has locked the jobs.
 -- Indexes: job_run_pk, job_pk.
 with moment as materialized (
   select workhorse.clock() as at

@@ -1,5 +1,5 @@
 -- Tries to lock the jobs of the given attempts. Returns the attempts that still have their lease, and whether each is
--- locked now. An attempt that another transaction has asked to roll back is left to that transaction, because each
+-- locked now. An attempt that another abort has asked to roll back is left to that abort, because each
 -- would otherwise hold a lock that the other needs.
 -- Locks: each job, then its job_run row; with :excludes_steps for update, which conflicts with an uncommitted step.
 -- Never waits.

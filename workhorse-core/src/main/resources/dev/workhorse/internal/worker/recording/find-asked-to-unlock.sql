@@ -1,4 +1,5 @@
--- Returns those of the given attempts that an abort or an interrupt has asked to roll back (see ask-to-unlock.sql).
+-- Returns those of the given attempts that an abort has asked to roll back (see ask-to-unlock.sql). With the fence 0,
+-- it returns those that an interrupt has asked.
 -- Locks: no rows.
 -- Indexes: none.
 select given.job_id, given.fence

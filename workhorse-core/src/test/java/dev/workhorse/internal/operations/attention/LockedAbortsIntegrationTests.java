@@ -22,7 +22,6 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.Handler;
 import dev.workhorse.handler.HandlerDefinition;
-import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.internal.worker.Waits;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
@@ -229,21 +228,46 @@ class LockedAbortsIntegrationTests extends AbstractProviderTests {
 		assertThat(this.jobs.find(request.join())).isPresent();
 	}
 
-	@Test
-	void jobThatAStrangerKeepsLockedIsSkippedUntilThatTransactionEnds() throws SQLException {
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void abortWaitsForAStrangerBeyondTheLease(boolean inCallerTransaction) throws SQLException {
 		start(2, this.mail);
 		List<UUID> ids = hang(2, enqueue(2));
+		// An abort goes newest first, so the locked job comes last.
 		Connection analyst = lockRun(ids.get(0));
+		ThrowingSupplier<BulkProgress> action = () -> apply(BulkAction.abort(), ids);
 
-		try (Logs logs = new Logs()) {
-			CompletableFuture<BulkProgress> abort = askNodes(() -> apply(BulkAction.abort(), ids));
-			Loops.advance(Duration.ofSeconds(15).plus(BEAT.multipliedBy(3)), List.of());
+		CompletableFuture<BulkProgress> abort = call(() -> (inCallerTransaction) ? transact(action) : action.get());
+		skipUntilWaitingInDatabase(abort);
 
-			assertThat(abort.join()).returns(1L, BulkProgress::applied).returns(1L, BulkProgress::skipped);
-			assertThat(logs.containing("abort again")).singleElement().asString().contains(ids.get(0).toString());
-		}
+		assertThat(state(ids.get(1))).isEqualTo((inCallerTransaction) ? JobState.RUNNING : JobState.READY);
 		analyst.commit();
-		assertThat(abort(ids.get(0))).isOne();
+		assertThat(abort.join()).returns(2L, BulkProgress::applied).returns(0L, BulkProgress::skipped);
+	}
+
+	@Test
+	void interruptThatWaitsForAStrangerLetsTheHandlerCommit() throws SQLException {
+		CountDownLatch answer = new CountDownLatch(1);
+		start(1, inTransaction(true, (key, job) -> {
+			this.begun.add(key);
+			return this.fleet.blockIn(() -> answer.await(10, TimeUnit.MINUTES));
+		}));
+		UUID id = invoke("acme");
+		this.fleet.workUntil(() -> this.begun.size() == 1);
+		Connection analyst = stranger("select from workhorse.job for no key update");
+		CompletableFuture<CancelOutcome> cancel = call(() -> this.jobs.cancelAndInterrupt(id, ADA));
+		awaitTriesToLock();
+		Loops.advance(Duration.ofSeconds(2).plus(BEAT.multipliedBy(3)), List.of());
+		Polling.await("the request to the node").until(this::areNodesAsked);
+
+		node().heartbeat();
+		skipUntilWaitingInDatabase(cancel);
+		answer.countDown();
+
+		Polling.await("the commit").until(() -> state(id) != JobState.RUNNING);
+		analyst.commit();
+		assertThat(cancel.join()).isEqualTo(CancelOutcome.ALREADY_FINISHED);
+		assertThat(state(id)).isEqualTo(JobState.SUCCEEDED);
 	}
 
 	@Test
@@ -269,12 +293,9 @@ class LockedAbortsIntegrationTests extends AbstractProviderTests {
 		start(1, lockingItsOwnJob(true));
 		UUID id = hang(1, List.of(invoke("acme"))).get(0);
 
-		try (Logs logs = new Logs()) {
-			CompletableFuture<Long> first = askNodes(() -> abort(id));
+		CompletableFuture<Long> first = askNodes(() -> abort(id));
 
-			assertThat(withHeartbeats(() -> abort(id)) + first.join()).isOne();
-			assertThat(logs.containing("abort again")).isEmpty();
-		}
+		assertThat(withHeartbeats(() -> abort(id)) + first.join()).isOne();
 	}
 
 	@Test
@@ -367,11 +388,25 @@ class LockedAbortsIntegrationTests extends AbstractProviderTests {
 	// Starts an action, and skips its grace period.
 	private <T> CompletableFuture<T> askNodes(Supplier<T> action) {
 		CompletableFuture<T> result = call(action);
-		Waits.ABORT.skipUntil(() -> result.isDone() || this.database.jdbc().queryForObject("""
+		Waits.ABORT.skipUntil(() -> result.isDone() || areNodesAsked());
+		return result;
+	}
+
+	private boolean areNodesAsked() {
+		return this.database.jdbc().queryForObject("""
 				select count(*) > 0 from pg_locks join pg_database on pg_database.oid = database
 				where datname = current_database() and locktype = 'advisory' and mode = 'ExclusiveLock'
-				  and objid <> 7""", Boolean.class));
-		return result;
+				  and objid <> 7""", Boolean.class);
+	}
+
+	private void skipUntilWaitingInDatabase(CompletableFuture<?> action) {
+		Polling.await("a wait in the database").until(() -> {
+			Loops.advance(BEAT, List.of());
+			return action.isDone() || this.database.jdbc().queryForObject("""
+					select count(*) > 0 from pg_stat_activity
+					where datname = current_database() and wait_event_type = 'Lock'""", Boolean.class);
+		});
+		assertThat(action).isNotDone();
 	}
 
 	private <T> T withHeartbeats(Supplier<T> action) {
