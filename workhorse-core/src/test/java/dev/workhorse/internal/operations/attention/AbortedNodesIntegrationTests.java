@@ -178,6 +178,27 @@ class AbortedNodesIntegrationTests extends AbstractProviderTests {
 	}
 
 	@Test
+	void abortOfAHandlersOwnTransactionWithAStepIsNoFailure() throws SQLException {
+		startWithBreaker(handler("mail",
+				(value, job) -> this.fleet.blockIn(() -> this.database.transaction().execute((status) -> {
+					job.checkpoint("render", Integer.class, () -> 1);
+					return this.database.jdbc().queryForList("select pg_advisory_xact_lock(7)").size();
+				}))));
+		try (Connection analyst = this.database.database().newConnection();
+				Statement lock = analyst.createStatement()) {
+			lock.execute("select pg_advisory_lock(7)");
+			List<UUID> ids = enqueue(3);
+			this.fleet.work();
+			this.database.awaitLockWaiters(3);
+			List<Attempt> attempts = node().parts().owned().all();
+
+			assertThat(apply(BulkAction.abort(), ids).applied()).isEqualTo(3);
+
+			assertThat(breakerIsClosedAfter(attempts)).isTrue();
+		}
+	}
+
+	@Test
 	void stepThatIsRefusedAfterAnAbortIsNoFailure() {
 		CountDownLatch answer = new CountDownLatch(1);
 		startWithBreaker(handler("mail", (value, job) -> {

@@ -1,6 +1,7 @@
 package dev.workhorse.internal.worker.call;
 
 import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -32,6 +33,19 @@ class CallReportsIntegrationTests extends AbstractPartsTests {
 		runBatch(2);
 		assertThat(opens()).isFalse();
 		runBatch(2);
+		assertThat(opens()).isTrue();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false,", "false, 08006", "true,", "true, 57P01" })
+	void outageOfAnotherDatabaseCountsBeforeItsResultIsRecorded(boolean transactional, String sqlState) {
+		HandlerDefinition handler = work((payload, job) -> {
+			throw new SQLException("The warehouse is down", sqlState);
+		});
+		handle((transactional) ? handler.inTransaction() : handler);
+		countFailure();
+		this.runner.run(attempt());
+		assertThat(this.owned.all()).hasSize(1);
 		assertThat(opens()).isTrue();
 	}
 
