@@ -1,7 +1,6 @@
 package dev.workhorse.operations;
 
 import java.time.Instant;
-import java.util.UUID;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,13 +11,6 @@ import org.jspecify.annotations.Nullable;
  * @see PartPauses
  */
 public interface PartPause {
-
-	/**
-	 * Return an id that names this pause without revealing its key. It stays when the end
-	 * changes.
-	 * @return the id
-	 */
-	UUID id();
 
 	/**
 	 * Return the jobs that are paused.

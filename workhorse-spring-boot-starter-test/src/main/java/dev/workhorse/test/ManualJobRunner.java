@@ -11,6 +11,7 @@ import java.util.function.IntSupplier;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.Internal;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.PartPause;
 import dev.workhorse.operations.QueuePause;
@@ -168,7 +169,7 @@ final class ManualJobRunner {
 		}
 		List<UUID> covering = this.stores.current().partPausesOf(jobId);
 		for (PartPause pause : this.workhorse.jobs().partPauses().list()) {
-			if (covering.contains(pause.id())) {
+			if (covering.contains(Internal.idOf(pause))) {
 				return new IllegalStateException(
 						"Job %s cannot run: %s is paused by %s (%s); %sresume it with partPauses().resume(part, audit)"
 							.formatted(jobId, pause.part(), pause.by(), pause.reason(),

@@ -7,6 +7,7 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.Internal;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
@@ -38,7 +39,7 @@ class KeySearchIntegrationTests extends AbstractStoreTests {
 		enqueue("work", NOW.tags("acme"));
 		assertThat(ids(keyOf(done))).containsExactly(dependent, elsewhere, done);
 		assertThat(ids(keyOf(dependent).waitingToRun())).containsExactly(dependent, elsewhere);
-		assertThat(ids(JobSearch.of(JobFilter.all().inQueue("other")).withConcurrencyKeyOf(done)))
+		assertThat(ids(Internal.withConcurrencyKeyOf(JobSearch.of(JobFilter.all().inQueue("other")), done)))
 			.containsExactly(elsewhere);
 		assertThat(this.jobs.catalog().count(keyOf(done)).all().jobs()).isEqualTo(3);
 	}
@@ -75,7 +76,7 @@ class KeySearchIntegrationTests extends AbstractStoreTests {
 	}
 
 	private static JobSearch keyOf(UUID job) {
-		return JobSearch.all().withConcurrencyKeyOf(job);
+		return Internal.withConcurrencyKeyOf(JobSearch.all(), job);
 	}
 
 	private List<UUID> ids(JobSearch search) {

@@ -13,6 +13,7 @@ import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.Internal;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.PartPause;
 import dev.workhorse.operations.PartPauses;
@@ -124,7 +125,7 @@ class PartPausesIntegrationTests extends AbstractStoreTests {
 		this.pauses.pause(ACME, ADA);
 		send("work", "parked", "acme");
 		runDue();
-		UUID first = this.pauses.list().get(0).id();
+		UUID first = Internal.idOf(this.pauses.list().get(0));
 		this.pauses.resume(ACME, ADA);
 		assertThat(this.pauses.list()).isEmpty();
 		database.clock().advance(HOUR);
@@ -134,7 +135,7 @@ class PartPausesIntegrationTests extends AbstractStoreTests {
 		assertThat(this.effects).isEmpty();
 		assertThat(this.pauses.list()).singleElement()
 			.returns(database.clock().now(), PartPause::pausedAt)
-			.doesNotReturn(first, PartPause::id);
+			.doesNotReturn(first, Internal::idOf);
 	}
 
 	@Test

@@ -18,6 +18,7 @@ import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
 import dev.workhorse.internal.operations.reports.StoreReports;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.Internal;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.PartPause;
 import dev.workhorse.operations.PartPauses;
@@ -53,7 +54,7 @@ public final class PartPauseRoutes {
 		this.jobs = jobs;
 		this.keys = keys;
 		this.queueNameCheck = new QueueNameCheck(jobs);
-		this.view = new PartPauseView(jobs, keys);
+		this.view = new PartPauseView(workhorse, jobs, keys);
 	}
 
 	public List<Route> routes() {
@@ -112,7 +113,7 @@ public final class PartPauseRoutes {
 		Optional<QueuePart> part = this.jobs.partPauses()
 			.list()
 			.stream()
-			.filter((pause) -> pause.id().equals(id))
+			.filter((pause) -> Internal.idOf(pause).equals(id))
 			.map(PartPause::part)
 			.findFirst();
 		if (part.isPresent() && !part.get().queue().equals(request.name())) {

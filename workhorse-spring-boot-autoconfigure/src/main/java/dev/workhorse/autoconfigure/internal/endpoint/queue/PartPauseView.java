@@ -22,6 +22,7 @@ import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Refusal;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
 import dev.workhorse.autoconfigure.internal.endpoint.route.ValueMasker;
+import dev.workhorse.operations.Internal;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
@@ -29,6 +30,7 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.PartPause;
 import dev.workhorse.operations.QueuePart;
 import dev.workhorse.operations.WorkerNode;
+import dev.workhorse.runtime.Workhorse;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.SanitizableData;
@@ -45,11 +47,14 @@ final class PartPauseView {
 
 	private static final int MAX_JOBS_SAMPLED = 100;
 
+	private final Workhorse workhorse;
+
 	private final Jobs jobs;
 
 	private final ConcurrencyKeys keys;
 
-	PartPauseView(Jobs jobs, ConcurrencyKeys keys) {
+	PartPauseView(Workhorse workhorse, Jobs jobs, ConcurrencyKeys keys) {
+		this.workhorse = workhorse;
 		this.jobs = jobs;
 		this.keys = keys;
 	}
@@ -58,7 +63,9 @@ final class PartPauseView {
 		int size = request.boundedPageSize();
 		Cursor after = Cursor.parse(request.pageCursor());
 		Predicate<QueuePart> filter = filter(request);
-		List<PartPause> matching = this.jobs.partPauses()
+		// Most views list the pauses, which an application's own Jobs bean may not offer.
+		List<PartPause> matching = this.workhorse.jobs()
+			.partPauses()
 			.list()
 			.stream()
 			.filter((pause) -> filter.test(pause.part()))
@@ -142,7 +149,7 @@ final class PartPauseView {
 			.reversed();
 
 		static Cursor of(PartPause pause) {
-			return new Cursor(pause.pausedAt(), pause.id());
+			return new Cursor(pause.pausedAt(), Internal.idOf(pause));
 		}
 
 		static @Nullable Cursor parse(@Nullable String text) {
@@ -189,7 +196,7 @@ final class PartPauseView {
 			String key = part.concurrencyKey();
 			Object shown = masker.maskText("concurrencyKey", key);
 			// Without a key, the entry would look like the pause of a whole type.
-			return new Item(pause.id(), part.queue(), part.type(),
+			return new Item(Internal.idOf(pause), part.queue(), part.type(),
 					(key != null && shown == null) ? SanitizableData.SANITIZED_VALUE : shown, pause.source(),
 					pause.pausedAt(), pause.by(), pause.reason(), pause.until(), pause.waitingJobs(), pause.isCapped());
 		}

@@ -66,8 +66,9 @@ public final class QueueUsageRoutes {
 	private ExtendedDescriptor list(RouteRequest request) {
 		int size = request.boundedPageSize();
 		String after = cursor(request);
+		List<PartPause> parts = this.workhorse.jobs().partPauses().list();
 		Pauses pauses = new Pauses(this.jobs.pauses(),
-				this.jobs.partPauses().list().stream().collect(Collectors.groupingBy((pause) -> pause.part().queue())));
+				parts.stream().collect(Collectors.groupingBy((pause) -> pause.part().queue())));
 		QueueView view = new QueueView(this.jobs);
 		NavigableMap<String, QueueDescriptor> matching = byCursor(view, pauses, request.get(NAME_CONTAINS, ""));
 		Map<String, QueueDescriptor> rest = matching.tailMap(after, false);
