@@ -159,9 +159,35 @@ final class CopiedPart {
 		return this.written;
 	}
 
-	boolean hasUnwrittenMember() {
-		return this.written.isObject()
-				&& this.sent.properties().stream().anyMatch((member) -> !this.written.has(member.getKey()));
+	/**
+	 * Whether the class would change or omit a value that the copy takes from its
+	 * original, or lose the edit of such a value.
+	 */
+	boolean losesStoredValue() {
+		if (this.sent.isMissingNode()) {
+			return false;
+		}
+		return (isUnedited()) ? !ExactJson.includes(this.written, this.sent)
+				: hasValue(this.stored) && (this.written.isMissingNode() || becomesInteger());
+	}
+
+	private boolean becomesInteger() {
+		return this.sent.decimalValue().scale() > 0 && this.written.isNumber()
+				&& this.written.decimalValue().scale() <= 0;
+	}
+
+	/**
+	 * Whether the operator has added a member that the class does not write, such as a
+	 * password.
+	 */
+	boolean addsUnwrittenMember() {
+		return this.written.isObject() && this.children.values()
+			.stream()
+			.anyMatch((member) -> hasValue(member.sent) && !hasValue(member.stored) && member.written.isMissingNode());
+	}
+
+	private static boolean hasValue(JsonNode node) {
+		return !node.isMissingNode() && !node.isNull();
 	}
 
 	/**

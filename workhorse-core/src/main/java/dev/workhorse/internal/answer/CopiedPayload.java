@@ -47,12 +47,13 @@ public final class CopiedPayload {
 
 	/**
 	 * Whether the JSON that the class writes can stand for the sent JSON. It can if it
-	 * omits no member, such as a write-only one, and the class leaves the original's JSON
-	 * as it is. Otherwise the handler must read the same values from it.
+	 * loses nothing of the original. Typed values then go through the class as those of a
+	 * new job do, since it may encrypt or omit them on purpose. Otherwise the handler
+	 * must read the same values from it.
 	 */
 	public boolean survivesWriting() {
-		if ((this.stored.failure() != null || ExactJson.includes(this.stored.written(), this.stored.given()))
-				&& this.root.withDescendants().noneMatch(CopiedPart::hasUnwrittenMember)) {
+		if (ExactJson.includes(this.stored.written(), this.stored.given()) || (!this.sent.written().isMissingNode()
+				&& this.root.withDescendants().noneMatch(CopiedPart::losesStoredValue))) {
 			return true;
 		}
 		return !this.sent.written().isMissingNode() && FieldEquality.areEqual(value(),
@@ -62,8 +63,9 @@ public final class CopiedPayload {
 
 	/**
 	 * Return the JSON to store for a payload that does not survive writing. Its edits
-	 * still go through the class, which may encrypt them, unless the handler would then
-	 * get other values. That cannot be compared if the class writes other JSON each time.
+	 * still go through the class, which may encrypt them.
+	 * @throws InvalidRequestException if the handler would then get other values. That
+	 * cannot be compared if the class writes other JSON each time.
 	 */
 	public String jsonToStore() {
 		if (this.root.isUnedited()) {
@@ -72,7 +74,14 @@ public final class CopiedPayload {
 		Reading merged = Reading.of(this.codec, this.type, this.root.withEditsAsWritten().toString());
 		boolean comparable = ExactJson.isSame(this.sent.written(), Reading.write(this.codec, value()));
 		boolean differs = comparable && !ExactJson.isSame(this.sent.written(), merged.written());
-		return (merged.failure() != null || differs) ? this.sent.json() : merged.json();
+		if (merged.failure() != null || differs
+				|| this.root.withDescendants().anyMatch(CopiedPart::addsUnwrittenMember)) {
+			throw new InvalidRequestException("payload",
+					"copied without this edit, which its class cannot write together with the original's values "
+							+ "(or start a new job)",
+					"edited");
+		}
+		return merged.json();
 	}
 
 	/**

@@ -91,7 +91,6 @@ class CopiedPayloadsIntegrationTests {
 			parcel   | {"city": "Rome", "grams": 1.5}                    | Rome       | Oslo
 			parcel   | {"grams": "many", "heavy": false}                 | "many"     | 5
 			parcel   | {"cty": "Rome", "grams": 1}                       | cty        | city
-			login    | {"user": "ada"}                                   | }          | , "token": "t"}
 			order    | {"rate": 0.5, "eventId": null}                    | 0.5        | 2
 			order    | {"lines": ["a"], "eventId": null}                 | "a"        | "a", "b"
 			order    | {"parcels": [], "eventId": null}                  | []         | [{"grams": 1, "heavy": false}]
@@ -158,6 +157,30 @@ class CopiedPayloadsIntegrationTests {
 		UUID copy = node.copy("account", original, node.stored(original).replaceFirst("encoded:[^\"]*", "DE89"));
 		assertThat(node.stored(copy)).doesNotContain("DE89");
 		assertThat(node.run(copy)).isEqualTo(new Account("ada", List.of(new Iban("DE89"))));
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|',
+			textBlock = """
+					login  | {"user": "ada"}                | {"user": "ada", "token": "DE89"} | {"user": "ada"}
+					login  | {"user": "ada", "token": null} | {"user": "ada", "token": "DE89"} | {"user": "ada"}
+					sealed | {"user": "ada", "iban": "78"}  | {"user": "ada", "iban": "DE89"}  | {"user": "ada", "iban": "44453839", "pin": null}
+					""")
+	void copyThatLosesNothingOfItsOriginalIsStoredAsItsClassWritesIt(String type, String stored, String sent,
+			String expected) throws Exception {
+		UUID copy = node.copy(type, node.enqueueJson(type, stored), sent);
+		assertThat(json.readTree(node.stored(copy))).isEqualTo(json.readTree(expected));
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			sealed | {"iban": "78", "pin": "79"} | {"iban": "DE89", "pin": "79"}
+			login  | {"user": 7}                 | {"user": 7, "token": "DE89"}
+			""")
+	void editThatWouldHaveToBypassItsClassIsRefused(String type, String stored, String sent) {
+		UUID original = node.enqueueJson(type, stored);
+		assertThatRuntimeException().isThrownBy(() -> node.copy(type, original, sent))
+			.withMessageContaining("start a new job");
 	}
 
 	@ParameterizedTest

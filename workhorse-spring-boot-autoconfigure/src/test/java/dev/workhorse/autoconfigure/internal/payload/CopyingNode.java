@@ -45,6 +45,7 @@ final class CopyingNode implements AutoCloseable {
 			.forEach((sample) -> builder.handler(HandlerDefinition.of(sample.name(), sample.type(), this::receive)));
 		builder.handler(HandlerDefinition.of("keyed", SamplePayloads.KeyedLogin.class, this::receive));
 		builder.handler(HandlerDefinition.of("traced", SamplePayloads.Traced.class, this::receive));
+		builder.handler(HandlerDefinition.of("sealed", SamplePayloads.Sealed.class, this::receive));
 		this.workhorse = builder.build();
 		this.workhorse.start();
 	}

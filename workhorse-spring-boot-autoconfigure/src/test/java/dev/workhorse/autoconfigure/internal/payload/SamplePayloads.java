@@ -43,9 +43,9 @@ import org.springframework.core.ParameterizedTypeReference;
 @NullUnmarked
 public final class SamplePayloads {
 
-	/** The members that these classes compute or ignore, so that nobody can edit them. */
+	/** The members that these classes compute, change or ignore, so no edit arrives. */
 	static final Set<String> FIXED_MEMBERS = Set.of("heavy", "kind", "@workhorse:kind", "masked", "nonce", "ignored",
-			"first_name");
+			"first_name", "salutation");
 
 	static final List<Sample> ALL = List.of(sample("parcel", Parcel.class, SamplePayloads::parcel),
 			sample("older", Parcel.class, (draw) -> Map.of("city", draw.text())),
@@ -72,7 +72,7 @@ public final class SamplePayloads {
 					(draw) -> Map.of("token", draw.text(), "ibans", List.of(new Iban(draw.text())))),
 			sample("migrated", Migrated.class, (draw) -> Map.of("plain", draw.text())),
 			sample("setters", Setters.class, (draw) -> Map.of("name", draw.text(), "other", draw.json())),
-			sample("greeting", Greeting.class, (draw) -> new Greeting(draw.text())),
+			sample("greeting", Greeting.class, (draw) -> new Greeting(draw.text(), draw.number())),
 			sample("unwritable", Unwritable.class, (draw) -> Map.of("name", draw.text())),
 			sample("renamed", Renamed.class, (draw) -> Map.of("first_name", draw.text(), "surname", draw.text())),
 			sample("tolerant", Tolerant.class, (draw) -> Map.of("parcel", parcel(draw), "ignored", draw.json())),
@@ -195,6 +195,41 @@ public final class SamplePayloads {
 
 	}
 
+	/** Encodes when it is written, and leaves the decoding to its handler. */
+	static class Sealed {
+
+		public String user;
+
+		private String iban;
+
+		private String pin;
+
+		@JsonProperty
+		String getIban() {
+			return seal(this.iban);
+		}
+
+		@JsonProperty
+		void setIban(String iban) {
+			this.iban = iban;
+		}
+
+		@JsonProperty
+		String getPin() {
+			return seal(this.pin);
+		}
+
+		@JsonProperty
+		void setPin(String pin) {
+			this.pin = pin;
+		}
+
+		private static String seal(String text) {
+			return (text != null) ? HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8)) : null;
+		}
+
+	}
+
 	static class Traced extends Migrated {
 
 		final transient UUID reading = UUID.randomUUID();
@@ -255,10 +290,10 @@ public final class SamplePayloads {
 
 	}
 
-	record Greeting(String text) {
+	record Greeting(String salutation, int copies) {
 
 		Greeting {
-			text = "Dear " + text;
+			salutation = "Dear " + salutation;
 		}
 
 	}
