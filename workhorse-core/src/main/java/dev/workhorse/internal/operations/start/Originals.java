@@ -73,12 +73,13 @@ final class Originals {
 	}
 
 	/**
-	 * Dismiss locked dead letters, and name the copy in their timelines.
+	 * Name the copy in the timelines of locked dead letters, and dismiss them. The
+	 * dismissal comes last, because scripts read its actor from the last entry.
 	 */
 	void dismiss(Session session, List<UUID> deadLetters, UUID copy, Audit audit) {
-		this.transaction.writeMany("copy a job", (joined) -> this.dismissals.dismissSlice(joined, deadLetters, audit));
 		session.jdbc()
 			.update(LINK_COPY, new MapSqlParameterSource("ids", SqlArrays.uuid(deadLetters)).addValue("copy", copy));
+		this.transaction.writeMany("copy a job", (joined) -> this.dismissals.dismissSlice(joined, deadLetters, audit));
 	}
 
 }

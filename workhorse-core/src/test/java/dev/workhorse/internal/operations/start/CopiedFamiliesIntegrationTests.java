@@ -119,6 +119,15 @@ class CopiedFamiliesIntegrationTests {
 	}
 
 	@Test
+	void timelineOfACopiedDeadLetterStillEndsWithWhoDismissedIt() {
+		UUID order = run("order", "grace");
+		copy(order, "alan");
+		assertThat(database.jobs().timeline(order)).last()
+			.extracting(TimelineEntry::kind, TimelineEntry::by)
+			.containsExactly("dismissed", "ada");
+	}
+
+	@Test
 	void retryByIdStillRunsTheWholeFamily() {
 		UUID order = run("order", "grace");
 		copy(order, "alan");
