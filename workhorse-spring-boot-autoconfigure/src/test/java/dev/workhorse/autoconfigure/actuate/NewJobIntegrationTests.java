@@ -255,6 +255,17 @@ class NewJobIntegrationTests {
 	}
 
 	@Test
+	void formOfACopyNamesItsContextButShowsNoValue() {
+		UUID original;
+		try (MDC.MDCCloseable tenant = MDC.putCloseable("tenant", "acme")) {
+			assertThat(tenant).isNotNull();
+			original = queue.enqueue(Mail.to("grace@example.com"));
+		}
+		await(original, JobState.SUCCEEDED);
+		assertThat(get("/mail.send?copyOf=" + original).body()).contains("mdc.tenant").doesNotContain("acme");
+	}
+
+	@Test
 	void copyKeepsQueueConcurrencyKeyTagsAndContextSoThatAnErasureFindsIt() {
 		String tag = "customer:" + this.invoice;
 		UUID original;

@@ -240,9 +240,9 @@ class NewJobPageIntegrationTests {
 		}
 		copy(await(original, JobState.FAILED).id());
 		assertThat(this.browser.awaitText("the job runs last"))
-			.containsIgnoringWhitespaces("queue provider concurrency key ******", "mdc.tenant acme mdc.user ******",
+			.containsIgnoringWhitespaces("queue provider concurrency key ******", "context mdc.tenant, mdc.user",
 					"attempts 1 retry policy fixed:1m30s timeout 2m")
-			.doesNotContain("secret-7", "hopper", "at once", "traceparent", "Dependents");
+			.doesNotContain("secret-7", "acme", "hopper", "at once", "traceparent", "Dependents");
 		inspect("copy-kept");
 		type("amount", "1");
 		confirm("Start the copy");

@@ -46,8 +46,8 @@ class StartableShop {
 	 */
 	@Bean
 	SanitizingFunction secrets() {
-		return (data) -> (List.of("payload.card", "context.mdc.user").contains(data.getKey())
-				|| String.valueOf(data.getValue()).contains("secret")) ? data.withSanitizedValue() : data;
+		return (data) -> (data.getKey().equals("payload.card") || String.valueOf(data.getValue()).contains("secret"))
+				? data.withSanitizedValue() : data;
 	}
 
 	@Bean

@@ -4,7 +4,7 @@ import { html, useState } from './preact.js';
 
 /**
  * @typedef {{ name: string, served: boolean, paused: boolean, ordered: boolean }} Queue
- * @typedef {{ concurrencyKey?: string, tags: string[], context: Record<string, string>, priority: number, maxAttempts?: number,
+ * @typedef {{ concurrencyKey?: string, tags: string[], context: string[], priority: number, maxAttempts?: number,
  *   retryPolicy?: string, executionTimeout?: string }} Kept
  * @typedef {{ target: HTMLInputElement }} Input
  */
@@ -48,8 +48,8 @@ const withPlainDurations = (text) => text?.replaceAll('PT', '').toLowerCase();
 /** @param {{ queue: Queue, kept: Kept, attempts: number }} props `attempts` is the original's limit, whoever has set it. */
 export function CopySettings({ queue, kept, attempts }) {
   const values = [
-    // The id of the trace is long, and does not change what the job does.
-    ...Object.entries(kept.context).filter(([name]) => name !== 'traceparent'),
+    // The id of the trace does not change what the job does.
+    ['context', kept.context.filter((name) => name !== 'traceparent').join(', ')],
     ['queue', queue.name],
     ['concurrency key', kept.concurrencyKey],
     ['tags', kept.tags.join(', ')],

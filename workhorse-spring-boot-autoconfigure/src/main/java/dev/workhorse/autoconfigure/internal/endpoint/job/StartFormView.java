@@ -2,10 +2,8 @@ package dev.workhorse.autoconfigure.internal.endpoint.job;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 import dev.workhorse.RetryPolicy;
@@ -70,14 +68,13 @@ final class StartFormView {
 	private record QueueChoice(String name, boolean served, boolean paused, boolean ordered) {
 	}
 
-	private record Kept(@Nullable Object concurrencyKey, List<String> tags, Map<String, @Nullable Object> context,
-			int priority, @Nullable Integer maxAttempts, @Nullable String retryPolicy,
-			@Nullable String executionTimeout) {
+	private record Kept(@Nullable Object concurrencyKey, List<String> tags, List<String> context, int priority,
+			@Nullable Integer maxAttempts, @Nullable String retryPolicy, @Nullable String executionTimeout) {
 
 		static Kept of(Inheritance inheritance, ValueMasker masker) {
-			Map<String, @Nullable Object> context = new TreeMap<>();
-			inheritance.context()
-				.forEach((name, value) -> context.put(name, masker.maskText("context." + name, value)));
+			// Only the names: an interceptor may store a token, and those who may see
+			// payloads have never been allowed to see that.
+			List<String> context = inheritance.context().keySet().stream().sorted().toList();
 			RetryPolicy policy = inheritance.retryPolicy();
 			return new Kept(masker.maskText("concurrencyKey", inheritance.concurrencyKey()), inheritance.tags(),
 					context, inheritance.priority(), inheritance.maxAttempts(), (policy != null) ? policy.text() : null,
