@@ -49,7 +49,7 @@ import org.springframework.security.web.server.SecurityWebFilterChain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that every name which Java accepts works on the page, behind Spring Security's
+ * Tests that names which no path can hold work on the page, behind Spring Security's
  * default firewall, and that access rules still apply.
  */
 @EnabledIf(value = "dev.workhorse.autoconfigure.actuate.Browser#isPresent",
@@ -120,8 +120,8 @@ class NamesPageIntegrationTests {
 	void scheduleRunsNowAndIsRemoved() throws Exception {
 		RecurringJobs schedules = shop.getBean(RecurringJobs.class);
 		open("recurring");
-		for (String name : List.of("acme/report", "acme~2Freport", "100%", "a;b", "a\\b", ".", "..", "...",
-				" a?b#c+d\t{ü🐴}.json ", "a\r\n\u2028\u2029", "/".repeat(Bounds.MAX_NAME_BYTES))) {
+		for (String name : List.of("acme/report", "acme~2Freport", "a/100%", "a/;b", "a\\b", ".", "..", "...",
+				" a?b#c+d\t{ü🐴}.json ", "a/\r\n\u2028\u2029", "/".repeat(Bounds.MAX_NAME_BYTES))) {
 			schedules.put(name, "report", 1, Recurrence.cron("0 0 0 29 2 *"));
 			browser.run("import('./workhorse/page/refresh.js').then(({ refresh }) => refresh())");
 			assertThat(act("Run now")).as(name).startsWith("Requested a run");

@@ -88,6 +88,9 @@ async function requireSession(signal) {
   }
 }
 
+/** Only these names can be escaped. Others have a path of their own, which an access rule may guard. */
+const HAS_NO_PATH = /[/\\]|^\.\.?$/;
+
 /** Browsers, web servers or firewalls refuse these in a path, even percent-encoded. `EscapedNames` has the same list. */
 const REFUSED_IN_PATH = /[/\\%;\r\n\u2028\u2029]|^\.\.?$/g;
 
@@ -99,7 +102,7 @@ const escapeName = (name) => name.replaceAll('~', '~7E')
 function encodePath(path) {
   const [collection, ...rest] = path.split('/');
   const name = rest.join('/');
-  if (collection !== 'jobs' && name.match(REFUSED_IN_PATH)) {
+  if (collection !== 'jobs' && HAS_NO_PATH.test(name)) {
     return `${collection}/${encodeURIComponent(escapeName(name))}?escapedName=true`;
   }
   return [collection, ...rest].map(encodeURIComponent).join('/');

@@ -8,19 +8,23 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Reads names that browsers, web servers or Spring Security's firewall do not let through
- * in a path, even if they are percent-encoded. The name {@code acme/report} arrives as
+ * Reads names that browsers or web servers do not let through in a path, even if they are
+ * percent-encoded. The name {@code acme/report} arrives as
  * {@code acme~2Freport?escapedName=true}. Without that parameter, a tilde is just part of
  * the name. The page's {@code api.js} is the counterpart.
  * <p>
  * The name stays in the path, and only one spelling of it is accepted, so that escapes
- * cannot bypass an access rule for a path such as {@code /new-jobs/payout*}.
+ * cannot bypass an access rule for a path such as {@code /new-jobs/payout*}. A name that
+ * only a firewall refuses, such as {@code 100%}, cannot be escaped: without that firewall
+ * it has a path, which a rule may guard.
  */
 final class EscapedNames {
 
 	private static final String PARAMETER = "escapedName";
 
 	private static final int NAME_SEGMENT = RouteTable.SELECTORS.indexOf("name");
+
+	private static final Pattern HAS_NO_PATH = Pattern.compile("[/\\\\]|\\A\\.\\.?\\z");
 
 	private static final Pattern REFUSED_IN_PATH = Pattern.compile("[/\\\\%;\\r\\n\\u2028\\u2029]|\\A\\.\\.?\\z");
 
@@ -47,7 +51,7 @@ final class EscapedNames {
 
 	private static String unescape(String segment) {
 		String name = decode(segment);
-		if (!REFUSED_IN_PATH.matcher(name).find()) {
+		if (!HAS_NO_PATH.matcher(name).find()) {
 			throw Refusal.of(PARAMETER, "is not for this name; leave it out, and write '%s'".formatted(name));
 		}
 		String canonical = escape(name);
