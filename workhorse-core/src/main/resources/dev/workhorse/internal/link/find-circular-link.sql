@@ -3,7 +3,7 @@
 -- for a job that still waits for the dead letter, directly or through others.
 -- Locks: none.
 -- Indexes: job_link_pk, job_run_pk, job_waiter_pk, and those of links_to and stand_in.
-select link.waiter_id, link.place, link.job_id, link.kind
+select link.waiter_id, link.place, link.job_id, link.kind, circle.awaited_id <> candidate.id as has_job_between
 from unnest((select cast(:ids as uuid[]))) as candidate (id)
 cross join lateral (
   \ir all-dependents.part.sql

@@ -1,11 +1,17 @@
 package dev.workhorse.internal.link;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import javax.sql.DataSource;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
@@ -23,6 +29,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.aop.MethodBeforeAdvice;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.target.SingletonTargetSource;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -126,6 +137,17 @@ class CircularLinksIntegrationTests {
 		assertThat(this.succeeded).containsExactly("clean-up", "next");
 	}
 
+	@Test
+	void jobMayWaitForADependentThatIsReleasedDuringTheRequest() {
+		UUID cleanUp = cleanUpAfter(this.dead);
+		DataSource source = beforeSecondLookForACircle(
+				() -> CompletableFuture.runAsync(() -> Nodes.runDue(this.node)).join());
+		Workhorse caller = Workhorse.builder(source).codec(CoreDatabase.CODEC).build();
+		caller.queue().enqueue(this.type, "next", key("a").after(cleanUp));
+		Nodes.runDue(this.node);
+		assertThat(this.succeeded).containsExactly("clean-up", "next");
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "retry, false", "retry, true", "redrive, false" })
 	void recoveredDependentDoesNotWaitForTheJobThatWaitsForIt(String recovery, boolean withJobBetween) {
@@ -164,6 +186,27 @@ class CircularLinksIntegrationTests {
 		UUID cleanUp = enqueue("clean-up", EnqueueOptions.defaults().afterEnd(this.dead).delay(Duration.ofHours(1)));
 		assertThat(Nodes.runDue(this.node)).isZero();
 		return cleanUp;
+	}
+
+	private static DataSource beforeSecondLookForACircle(Runnable action) {
+		AtomicInteger looks = new AtomicInteger();
+		MethodBeforeAdvice advice = (method, arguments, target) -> {
+			if (method.getName().equals("prepareStatement") && String.valueOf(arguments[0]).contains("as circle")
+					&& looks.incrementAndGet() == 2) {
+				action.run();
+			}
+		};
+		return new DelegatingDataSource(database.dataSource()) {
+
+			@Override
+			public Connection getConnection() throws SQLException {
+				ProxyFactory proxy = new ProxyFactory(Connection.class,
+						new SingletonTargetSource(super.getConnection()));
+				proxy.addAdvice(advice);
+				return (Connection) proxy.getProxy();
+			}
+
+		};
 	}
 
 	private void runLater() {
