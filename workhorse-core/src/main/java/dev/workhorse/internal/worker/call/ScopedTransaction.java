@@ -6,6 +6,7 @@ import java.util.concurrent.Callable;
 import javax.sql.DataSource;
 
 import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.internal.worker.recording.AttemptsRollback;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.scope.ScopedObject;
@@ -33,8 +34,10 @@ record ScopedTransaction(ScopedObject source, DataSource pool) {
 	}
 
 	/**
-	 * Wrap the handler so that it fails permanently if a retry could repeat writes that
-	 * it committed after a refresh.
+	 * Wrap the handler so that it fails permanently if it returns after a refresh, since
+	 * a retry could repeat the writes that it has committed. A handler that throws is
+	 * retried as usual: often it has only missed its rolled-back writes, and made no
+	 * more.
 	 */
 	<T> Callable<T> guard(Callable<T> handler) {
 		return () -> call(handler);
@@ -45,10 +48,9 @@ record ScopedTransaction(ScopedObject source, DataSource pool) {
 		try {
 			result = handler.call();
 		}
-		catch (Throwable ex) {
-			// Spring binds a connection of the new pool at its first use. Without one,
-			// the
-			// handler has only lost its old connection, and is retried as usual.
+		catch (AttemptsRollback ex) {
+			// A batch has returned with a failed item. Spring binds a connection of the
+			// new pool at its first use; without one, the other items can run again.
 			if (wasRefreshed() && TransactionSynchronizationManager.hasResource(this.source)) {
 				throw new RefreshedException(ex);
 			}

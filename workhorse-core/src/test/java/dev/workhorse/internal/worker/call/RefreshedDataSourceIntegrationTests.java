@@ -71,10 +71,11 @@ class RefreshedDataSourceIntegrationTests {
 			write refresh,             FAILED,    0
 			refresh write,             FAILED,    1
 			write refresh sleep,       FAILED,    0
-			write refresh write throw, FAILED,    1
+			write refresh write throw, SCHEDULED, 1
+			write refresh read throw,  SCHEDULED, 0
 			write refresh throw,       SCHEDULED, 0
 			""")
-	void jobSucceedsOnlyWithItsWritesAndIsRetriedOnlyWithoutThem(String steps, JobState state, int bookings) {
+	void jobSucceedsOnlyWithItsWritesAndIsRetriedIfItThrows(String steps, JobState state, int bookings) {
 		JobDetails job = run(handler(steps));
 		assertThat(job.state()).isEqualTo(state);
 		assertThat(bookings()).isEqualTo(bookings);
@@ -161,6 +162,7 @@ class RefreshedDataSourceIntegrationTests {
 			for (String step : steps.split(" ", -1)) {
 				switch (step) {
 					case "write" -> write();
+					case "read" -> new JdbcTemplate(this.source).execute("select from booking");
 					case "refresh" -> this.scoped.removeFromScope();
 					case "replace" -> this.scoped.replacePool();
 					case "sleep" -> job.sleep("nap", Duration.ofHours(1));
