@@ -22,12 +22,17 @@ public final class OccurrenceText {
 	 * Write the details of one run of a recurring job as JSON.
 	 * @param runNow the actor and the reason of a manual run as a JSON object,
 	 * {@code null} for a planned run
+	 * @param failedBefore the failed attempts of the runs that were replaced just before
+	 * it
 	 */
-	public static String write(Occurrence occurrence, @Nullable String runNow) {
+	public static String write(Occurrence occurrence, @Nullable String runNow, long failedBefore) {
 		ObjectNode json = (runNow != null) ? (ObjectNode) JsonText.read(runNow) : JsonNodeFactory.instance.objectNode();
 		json.put("name", occurrence.name()).put("planned", occurrence.planned().toString());
 		if (occurrence.previous() != null) {
 			json.put("previous", occurrence.previous().toString());
+		}
+		if (failedBefore > 0) {
+			json.put("failedBefore", failedBefore);
 		}
 		return json.put("late", occurrence.isLate()).toString();
 	}

@@ -83,8 +83,9 @@ record DueJob(String name, JobDefinition job, @Nullable String occurrence, Tick 
 			outcome = OccurrenceOutcome.SKIPPED;
 		}
 		Occurrence occurrence = new Occurrence(name, planned, SqlValues.instantOrNull(row, "previous"), isLate);
-		return new DueJob(name, job.withRunAt(planned), OccurrenceText.write(occurrence, runNow), tick, untilNext,
-				outcome, row.getObject("waiting_id", UUID.class));
+		return new DueJob(name, job.withRunAt(planned),
+				OccurrenceText.write(occurrence, runNow, row.getLong("failed_before")), tick, untilNext, outcome,
+				row.getObject("waiting_id", UUID.class));
 	}
 
 	/**

@@ -5,7 +5,6 @@
 -- - a child whose parent is unfinished or has failed;
 -- - a job that reruns a dead letter (a redrive), for 14 days, so that a repeat of that request finds it;
 -- - the last job of a recurring job;
--- - for an hour, the superseded jobs that show that a recurring job keeps failing;
 -- - a job that a dependent or a callback still needs;
 -- - a dead letter whose failure handler has not finished (see failure_state);
 -- - a job that has taken over the work of an earlier job, while that earlier job is locked. The function
@@ -17,7 +16,7 @@ with moment as materialized (
   select workhorse.clock() as at
 ),
 expired as materialized (
-  select given.id, outcome.state, outcome.attempt, outcome.finished_at
+  select given.id, outcome.state
   from unnest(cast(:ids as uuid[])) as given (id)
   cross join lateral (select * from workhorse.job_outcome where job_outcome.job_id = given.id limit 1) as outcome
   cross join moment
@@ -57,11 +56,6 @@ locked as materialized (
             and recurring_job.last_job_id = job.id
         )
       )
-      and case
-        when expired.state = 'superseded' and expired.finished_at > (select moment.at from moment) - interval '1 hour'
-        then
-          \ir shows-failing-chain.part.sql
-      end is not true
     for update skip locked
   ) as job
 ),

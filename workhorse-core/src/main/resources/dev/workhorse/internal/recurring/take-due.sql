@@ -9,7 +9,8 @@
 -- Unless overlap is allowed, running says whether an earlier occurrence still runs, or has a lingering handler (one
 -- that still runs after its attempt ended). waiting_id is the last job if that has not started or waits for a retry.
 -- The new occurrence replaces (supersedes) that job. previous is the planned time of the occurrence before the new one,
--- not counting a replaced one.
+-- not counting a replaced one. failed_before counts the failed attempts of the runs that were replaced in a row, up to
+-- that one. The new occurrence stores it, because a short retention removes those runs.
 -- With a fixed delay, next_at only says when to check again, and the run is due at delayed_due_at. That run supersedes
 -- the last job only if an operator asked for the run, or if the recurring job has changed its queue or type and no live
 -- node can run the last job. earlier_one_runs says whether a lingering handler runs, or a retried or redriven
@@ -162,7 +163,12 @@ select
       from workhorse.job
       where job.id = waiting.job_id
     )
-  end as previous
+  end as previous,
+  (select nullif(attempt, 0) from workhorse.job_run where job_run.job_id = waiting.job_id) + coalesce((
+    select cast(job.occurrence ->> 'failedBefore' as bigint)
+    from workhorse.job
+    where job.id = waiting.job_id and job.redrive_of is null
+  ), 0) as failed_before
 from due
 cross join moment
 cross join lateral (

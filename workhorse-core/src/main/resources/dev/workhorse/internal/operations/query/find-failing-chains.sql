@@ -7,6 +7,8 @@
 -- 5,000 superseded jobs, or after 200 that had started. It also starts from the jobs that follow recent dead letters.
 -- A chain leads through the dead letters of a key, unless an operator has dismissed or redriven them. They count only
 -- if :min_setbacks earlier jobs have failed, because a new request after one failure may follow a repair.
+-- If a short retention has removed the failed runs of a recurring job, its live run still has their count.
+-- Dead letters and removed runs are distant evidence, which is left out if the superseded jobs suffice.
 -- Locks: none.
 -- Indexes: job_outcome_finished_idx, job_pk, job_run_pk, job_newer_idx, job_outcome_pk, job_event_pk,
 -- job_outcome_open_idx; it scans recurring_job.
@@ -47,7 +49,7 @@ with recursive candidate as (
 chain as (
   select
     last.job_id as last_id, last.schedule, run.queue, run.type, last.job_id, 0 as depth, 0 as attempts,
-    cast(null as timestamptz) as finished_at, false as past_letter
+    cast(null as timestamptz) as finished_at, false as distant
   from (select job_id, max(schedule) as schedule from candidate group by job_id) as last
   cross join lateral (select queue, type from workhorse.job_run where job_id = last.job_id limit 1) as run
   union all
@@ -55,7 +57,7 @@ chain as (
     chain.last_id, chain.schedule, chain.queue, chain.type, earlier.id, chain.depth + 1,
     -- An occurrence is never superseded while it runs, so each of its attempts failed or lost its node.
     case when chain.schedule is not null then outcome.attempt else 0 end, outcome.finished_at,
-    chain.past_letter or outcome.state = 'failed'
+    chain.distant or outcome.state = 'failed'
   from chain
   cross join lateral (
     select *
@@ -70,23 +72,47 @@ chain as (
       and (select redrive_of from workhorse.job where job.id = chain.job_id) is null
   )
 ),
+removed as (
+  select
+    last_id, schedule, queue, type, cast(null as uuid) as job_id, depth + 1 as depth,
+    cast(live.occurrence ->> 'failedBefore' as bigint) - attempts as attempts, live.created_at, true as distant
+  from (
+    select last_id, schedule, queue, type, max(depth) as depth, sum(attempts) as attempts
+    from chain
+    where schedule is not null
+    group by last_id, schedule, queue, type
+  ) as kept
+  cross join lateral (
+    select occurrence, created_at, redrive_of from workhorse.job where id = kept.last_id limit 1
+  ) as live
+  where live.redrive_of is null
+),
 failed as (
   select
-    chain.*, coalesce(setback.at, chain.finished_at) as at, setback.error,
-    greatest(chain.attempts, setback.attempt, cast(setback.at is not null as integer)) as setbacks,
-    greatest(chain.attempts, setback.attempt) as failures,
-    count(*) filter (where chain.depth > 0 and setback.attempt > 0) over (partition by chain.last_id) as failed_jobs
-  from chain
-  left join lateral workhorse.last_setback(chain.job_id) as setback on true
+    link.*, coalesce(setback.at, link.finished_at) as at, setback.error,
+    greatest(link.attempts, setback.attempt, cast(setback.at is not null as integer)) as setbacks,
+    greatest(link.attempts, setback.attempt) as failures
+  from (select * from chain union all select * from removed where attempts > 0) as link
+  left join lateral workhorse.last_setback(link.job_id) as setback on true
+),
+weighed as (
+  select
+    *, count(*) filter (where depth > 0 and failures > 0) over whole as failed_jobs,
+    sum(setbacks) filter (where not distant) over whole >= :min_setbacks
+      and max(depth) filter (where not distant) over whole > 0 as superseded_suffice
+  from failed
+  where setbacks > 0
+  window whole as (partition by last_id)
 ),
 latest as (
   select distinct on (last_id)
-    last_id, schedule, queue, type, job_id, at, error, sum(setbacks) over whole as setbacks,
-    sum(failures) over whole as failures, min(at) over whole as first_at, max(depth) over whole as depth
-  from failed
-  where setbacks > 0 and (not past_letter or failed_jobs >= :min_setbacks)
+    last_id, schedule, queue, type, coalesce(job_id, last_id) as job_id, at, error,
+    sum(setbacks) over whole as setbacks, sum(failures) over whole as failures, min(at) over whole as first_at,
+    max(depth) over whole as depth
+  from weighed
+  where not distant or superseded_suffice is not true and (job_id is null or failed_jobs >= :min_setbacks)
   window whole as (partition by last_id)
-  order by last_id, error is null, failed.depth
+  order by last_id, error is null, weighed.depth
 )
 select distinct on (schedule, queue, type)
   schedule, queue, type, error ->> 'type' as error_type, workhorse.error_cause(error) as cause,

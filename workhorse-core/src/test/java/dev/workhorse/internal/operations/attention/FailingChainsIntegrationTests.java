@@ -104,7 +104,9 @@ class FailingChainsIntegrationTests extends AbstractFleetTests {
 		this.fleet.pass(STEP.multipliedBy(6), this::maintain);
 		maintainLater();
 		assertThat(kinds()).containsExactly("recurring!");
-		assertThat(this.database.count("job_outcome")).isEqualTo(3);
+		assertThat(this.fleet.issues().get(0).details(ErrorGroup.class).map(ErrorGroup::errorMessage))
+			.contains("The provider is down");
+		assertThat(this.database.count("job")).isOne();
 
 		this.down = false;
 		this.fleet.pass(STEP);
@@ -123,20 +125,37 @@ class FailingChainsIntegrationTests extends AbstractFleetTests {
 	}
 
 	@Test
-	void failedRunsAreKeptForAnHourAtMost() {
+	void scheduleWithoutRetentionFailsFromItsThirdFailureAndWhileItsNextRunWaits() {
 		startWithoutRetention(this.sync.recurring(Recurrence.every(STEP)));
-		this.fleet.pass(STEP.multipliedBy(4));
-		this.web.recurringJobs().pause("sync", ADA);
+		this.fleet.pass(STEP.multipliedBy(2));
 		maintainLater();
-		assertThat(this.database.count("job_outcome")).isEqualTo(3);
+		assertThat(kinds()).isEmpty();
+		this.fleet.pass(STEP);
+		maintainLater();
+		assertThat(kinds()).containsExactly("recurring!");
 
-		this.fleet.jump(Duration.ofHours(1));
-		maintain();
-		assertThat(this.database.count("job_outcome")).isZero();
+		this.web.jobs().pause("default", ADA);
+		this.fleet.pass(STEP);
+		maintainLater();
+		assertThat(kinds()).containsExactly("recurring!", "paused");
+		this.fleet.pass(STEP);
+		maintainLater();
+		assertThat(kinds()).containsExactly("paused");
 	}
 
 	@Test
-	void runsThatNeverFailedAreNotKept() {
+	void deadLetterDoesNotChangeAChainThatIsLongEnoughWithoutIt() {
+		this.fleet.start(List.of(this.sync));
+		this.web.conductor().invoke("sync", "x", InvokeOptions.latest("key").maxAttempts(1));
+		this.fleet.pass(STEP);
+		this.fleet.pass(STEP.multipliedBy(4),
+				() -> this.web.conductor().invoke("sync", "x", InvokeOptions.latest("key")));
+		assertThat(kinds()).containsExactly("failing!");
+		assertThat(this.fleet.issues().get(0).details(ErrorGroup.class).map(ErrorGroup::highestAttempt)).contains(4);
+	}
+
+	@Test
+	void runsThatNeverFailedAreNoChain() {
 		this.web.jobs().pause("default", ADA);
 		startWithoutRetention(this.sync.recurring(Recurrence.every(STEP)));
 		this.fleet.pass(STEP.multipliedBy(4));
