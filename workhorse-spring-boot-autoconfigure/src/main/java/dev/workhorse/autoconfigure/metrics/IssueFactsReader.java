@@ -3,20 +3,27 @@ package dev.workhorse.autoconfigure.metrics;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import dev.workhorse.autoconfigure.internal.AllIssues;
 import dev.workhorse.autoconfigure.internal.ParallelStoreQuery;
 import dev.workhorse.autoconfigure.internal.ParallelStoreQuery.Answer;
 import dev.workhorse.autoconfigure.metrics.JobGauges.StoreSnapshot;
+import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.internal.transaction.OperatorCalls;
 import dev.workhorse.runtime.Workhorse;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads the {@link IssueFacts} of all job stores. It reads no more often than the issues
- * are read, so it backs off with them on a slow database.
+ * are read, so it backs off with them on a slow database. The other gauges share its
+ * caller's thread, so it never throws, and waits only briefly.
  */
 final class IssueFactsReader {
+
+	private static final Logger logger = LoggerFactory.getLogger(IssueFactsReader.class);
 
 	private static final ParallelStoreQuery.Timing TIMING = new ParallelStoreQuery.Timing(Duration.ofSeconds(2),
 			Duration.ofMinutes(1), Duration.ZERO);
@@ -27,15 +34,20 @@ final class IssueFactsReader {
 
 	private final ParallelStoreQuery<IssueFacts> allStores;
 
+	private final Duration maxWait;
+
+	private final AtomicBoolean reading = new AtomicBoolean();
+
 	private AllIssues.@Nullable Snapshot examined;
 
-	private IssueFacts ofOnlyStore = IssueFacts.unknown(List.of());
+	private volatile IssueFacts ofOnlyStore = IssueFacts.unknown(List.of());
 
 	private Map<String, Answer<IssueFacts>> byStore = Map.of();
 
-	IssueFactsReader(Workhorse workhorse, AllIssues allIssues) {
+	IssueFactsReader(Workhorse workhorse, AllIssues allIssues, Duration maxWait) {
 		this.workhorse = workhorse;
 		this.allIssues = allIssues;
+		this.maxWait = maxWait;
 		this.allStores = new ParallelStoreQuery<>(workhorse, TIMING, this::readCurrentStore);
 	}
 
@@ -47,10 +59,26 @@ final class IssueFactsReader {
 		if (this.workhorse.hasStores()) {
 			this.byStore = (latest.issues().isEmpty()) ? Map.of() : this.allStores.resultsByStore();
 		}
+		else if (!latest.issues().isEmpty() && this.reading.compareAndSet(false, true)) {
+			SharedThreads.runUntil(System.nanoTime() + this.maxWait.toNanos(), "survey", this::readSingleStore);
+		}
 		else {
-			this.ofOnlyStore = OperatorCalls.run(this::readCurrentStore);
+			this.ofOnlyStore = IssueFacts.unknown(this.allIssues.latestOf(null));
 		}
 		this.examined = latest;
+	}
+
+	private void readSingleStore() {
+		try {
+			this.ofOnlyStore = OperatorCalls.run(this::readCurrentStore);
+		}
+		catch (RuntimeException ex) {
+			logger.debug("Could not measure the failing jobs", ex);
+			this.ofOnlyStore = IssueFacts.unknown(this.allIssues.latestOf(null));
+		}
+		finally {
+			this.reading.set(false);
+		}
 	}
 
 	private IssueFacts readCurrentStore() {
