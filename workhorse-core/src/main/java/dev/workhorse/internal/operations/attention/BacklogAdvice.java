@@ -39,6 +39,8 @@ final class BacklogAdvice {
 
 	private static final int MIN_FACTOR_OF_A_FLOOD = 3;
 
+	private static final String ONE_JOB_PER_KEY = "It is ordered, so each key runs one job at a time.";
+
 	private final QueueShares shares;
 
 	private final QueueTuning tuning;
@@ -121,8 +123,7 @@ final class BacklogAdvice {
 			return (manyKeysWait()) ? raiseRate("rate-limit-per-key", this.limits.ratePerKey()) : keepLimitPerKey();
 		}
 		if (moreSlotsWouldStayIdle()) {
-			return (manyKeysWait() && !this.tuning.isOrdered())
-					? NextStep.LIMIT_REACHED.advice("concurrency-per-key", limitPerKey()) : keepLimitPerKey();
+			return (manyKeysWait()) ? relieveAllKeys() : keepLimitPerKey();
 		}
 		return culprit(Dimension.TYPE)
 			.filter((type) -> type.measure() == Measure.SLOTS || type.sample().typeCount() > 1)
@@ -139,9 +140,14 @@ final class BacklogAdvice {
 				? NextStep.LIMIT_REACHED.advice("total-concurrency", this.backlog.capacity()) : NextStep.LATE.advice();
 	}
 
+	private Advice relieveAllKeys() {
+		return (this.tuning.isOrdered()) ? NextStep.KEYS_IN_ORDER.advice().because(ONE_JOB_PER_KEY)
+				: NextStep.LIMIT_REACHED.advice("concurrency-per-key", limitPerKey());
+	}
+
 	private Advice keepLimitPerKey() {
 		if (this.tuning.isOrdered()) {
-			return NextStep.KEY_AT_LIMIT.advice().because("It is ordered, so each key runs one job at a time.");
+			return NextStep.KEY_AT_LIMIT.advice().because(ONE_JOB_PER_KEY);
 		}
 		List<String> limits = new ArrayList<>();
 		Optional.ofNullable(limitPerKey()).ifPresent((limit) -> limits.add("concurrency-per-key of " + limit));

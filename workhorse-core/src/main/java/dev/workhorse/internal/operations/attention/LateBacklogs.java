@@ -1,7 +1,6 @@
 package dev.workhorse.internal.operations.attention;
 
 import java.time.Instant;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
+import dev.workhorse.internal.operations.capacity.QueueCapacity;
 import dev.workhorse.internal.operations.shares.JobShares;
 import dev.workhorse.internal.operations.shares.QueueShares;
 import dev.workhorse.internal.operations.shares.Share;
@@ -18,10 +18,8 @@ import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.JobHold;
 import dev.workhorse.operations.Jobs;
-import dev.workhorse.operations.QueueLimits;
 import dev.workhorse.operations.QueueTuning;
 import dev.workhorse.operations.UnhandledType;
-import dev.workhorse.operations.WorkerNode;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
@@ -60,16 +58,20 @@ final class LateBacklogs {
 
 	private final BacklogPace pace;
 
-	private final List<WorkerNode> nodes;
+	private final Map<String, QueueCapacity> capacityByQueue;
 
-	LateBacklogs(CallerTransaction transaction, Jobs jobs, Collection<String> queues, List<UnhandledType> unhandled,
-			Instant now) {
+	LateBacklogs(CallerTransaction transaction, Jobs jobs, Map<String, QueueCapacity> capacityByQueue,
+			List<UnhandledType> unhandled, Instant now) {
 		this.transaction = transaction;
 		this.jobs = jobs;
 		this.now = now;
-		this.sharesByQueue = new JobShares(transaction).ofQueues(queues, unhandled);
-		this.pace = new BacklogPace(transaction, queues);
-		this.nodes = jobs.workers();
+		this.sharesByQueue = new JobShares(transaction).ofQueues(capacityByQueue.keySet(), unhandled);
+		this.pace = new BacklogPace(transaction, capacityByQueue.keySet());
+		this.capacityByQueue = capacityByQueue;
+	}
+
+	static FoundIssue unexplainedIssue(String queue) {
+		return FoundIssue.warning("late", queue + " is late", NextStep.LATE_FOR_UNKNOWN_REASON.advice());
 	}
 
 	/**
@@ -77,11 +79,8 @@ final class LateBacklogs {
 	 * @param holds why its first ready job is blocked
 	 */
 	FoundIssue issue(String queue, Instant since, List<JobHold> holds) {
-		FoundIssue issue = FoundIssue.warning("late", queue + " is late", NextStep.LATE.advice());
-		QueueShares shares = this.sharesByQueue.get(queue);
-		if (shares == null) {
-			return issue;
-		}
+		FoundIssue issue = unexplainedIssue(queue);
+		QueueShares shares = Objects.requireNonNull(this.sharesByQueue.get(queue));
 		Optional<JobHold> order = holds.stream().filter(this::waitsForAStoppedJob).findFirst();
 		if (order.isPresent()) {
 			JobHold hold = order.get();
@@ -94,15 +93,15 @@ final class LateBacklogs {
 		if (holds.isEmpty() && shares.running().jobs() == 0 && !hasJustSucceeded(queue)) {
 			return issue.with(adviceWhileNothingRuns(queue)).with(LateCause.NOT_CLAIMED);
 		}
-		QueueTuning tuning = this.jobs.limits(queue);
+		QueueCapacity capacity = Objects.requireNonNull(this.capacityByQueue.get(queue));
+		QueueTuning tuning = capacity.limits();
 		Instant tunedAt = tuning.changes()
 			.stream()
 			.map(QueueTuning.Change::at)
 			.max(Comparator.naturalOrder())
 			.orElse(Instant.MIN);
 		Backlog backlog = new Backlog(this.pace.growthPerMinute(queue, since, tunedAt),
-				shares.ready().keyCount() + shares.running().keyCount() > 0,
-				capacity(queue, tuning.effective(), shares));
+				shares.ready().keyCount() + shares.running().keyCount() > 0, jobsAtOnce(queue, capacity, shares));
 		BacklogAdvice advice = new BacklogAdvice(shares, tuning, backlog, holds);
 		return issue.with(advice.advice(() -> !new PartPauseChecks(this.transaction).wouldBeRefused(queue)))
 			.with(backlog)
@@ -142,9 +141,8 @@ final class LateBacklogs {
 	}
 
 	// Limits count jobs, and one slot runs a whole batch of them.
-	private int capacity(String queue, QueueLimits limits, QueueShares shares) {
-		long serving = this.nodes.stream().filter((node) -> node.alive() && node.queues().contains(queue)).count();
-		long slots = serving * Objects.requireNonNullElse(limits.concurrency(), 0);
+	private int jobsAtOnce(String queue, QueueCapacity capacity, QueueShares shares) {
+		long slots = capacity.totalSlots();
 		long jobs = shares.ready()
 			.types()
 			.stream()
@@ -152,7 +150,8 @@ final class LateBacklogs {
 			.flatMap((type) -> batchSize(queue, type.name()))
 			.map((size) -> size * slots)
 			.orElseGet(() -> Math.max(slots, shares.running().jobs()));
-		return (int) Math.min(jobs, Objects.requireNonNullElse(limits.totalConcurrency(), Integer.MAX_VALUE));
+		return (int) Math.min(jobs,
+				Objects.requireNonNullElse(capacity.limits().effective().totalConcurrency(), Integer.MAX_VALUE));
 	}
 
 	private Optional<Integer> batchSize(String queue, String type) {

@@ -2,15 +2,20 @@ package dev.workhorse.internal.operations.attention;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.attention.Culprit.Dimension;
 import dev.workhorse.internal.operations.reports.StoreReports;
 import dev.workhorse.internal.operations.shares.Share;
 import dev.workhorse.internal.operations.shares.Shares;
@@ -22,6 +27,7 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.QueueLimits;
 import dev.workhorse.operations.QueuePart;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -125,7 +131,12 @@ class BacklogsIntegrationTests extends AbstractFleetTests {
 		this.fleet.jump(MINUTE);
 		Issue late = late();
 		assertThat(late.details(Object.class)).isEmpty();
-		JsonNode json = new ObjectMapper().findAndRegisterModules().valueToTree(late);
+		// Other libraries, such as Gson, do not know Jackson's annotations.
+		JsonNode json = JsonMapper.builder()
+			.findAndAddModules()
+			.disable(MapperFeature.USE_ANNOTATIONS)
+			.build()
+			.valueToTree(late);
 		assertThat(json.fieldNames()).toIterable()
 			.as("as in 0.7.0")
 			.containsExactlyInAnyOrder("kind", "isError", "summary", "nextStep", "jobs", "isCapped", "since", "queue",
@@ -133,6 +144,65 @@ class BacklogsIntegrationTests extends AbstractFleetTests {
 		assertThat(json.get("sources")).isEmpty();
 		assertThat(late + late.summary() + late.nextStep() + late.details(Culprit.class).orElseThrow())
 			.doesNotContain("globex");
+	}
+
+	@Test
+	void issueStaysEqualWhenOnlyItsEstimateChanges() {
+		enqueue(start(), "import", 20, GLOBEX);
+		this.fleet.work();
+		endMinute();
+		Issue first = late();
+		assertThat(growth()).isNull();
+		endMinute();
+		assertThat(growth()).isZero();
+		assertThat(late()).isEqualTo(first).hasSameHashCodeAs(first);
+	}
+
+	@Test
+	void suggestedLimitCountsTheSlotsOfEachNode() {
+		enqueue(this.web, "import", 200, GLOBEX);
+		this.fleet.start(this.database.builder().workOn("default", 2).handler(this.imports));
+		this.fleet.start(this.database.builder().workOn("default", 10).handler(this.imports));
+		this.fleet.workUntil(() -> this.mayEnd.getQueueLength() == 12);
+		this.fleet.jump(MINUTE);
+		assertThat(late().details(Backlog.class).orElseThrow().capacity()).isEqualTo(12);
+	}
+
+	@Test
+	void queueThatWasNotExaminedIsNotJustToldToAddSlots() {
+		WorkhorseBuilder node = this.database.builder().handler(this.imports);
+		List<String> queues = IntStream.rangeClosed(0, LateQueueCauses.MAX_QUEUES_EXAMINED)
+			.mapToObj((number) -> "queue-" + number)
+			.toList();
+		queues.forEach((queue) -> node.workOn(queue, 1));
+		this.fleet.start(node);
+		this.fleet.kill(QueueDispatcher.class);
+		queues.forEach((queue) -> enqueue(this.web, "import", 1, GLOBEX.queue(queue)));
+		this.fleet.jump(Duration.ofSeconds(10));
+		assertThat(this.fleet.issues()).hasSameSizeAs(queues)
+			.allSatisfy((issue) -> assertThat(issue.nextStep()).contains("failingLoops"));
+		assertThat(this.fleet.issues()).extracting(Issue::nextStep)
+			.containsOnlyOnce(NextStep.LATE_FOR_UNKNOWN_REASON.text());
+
+		this.fleet.stopAll();
+		this.fleet.start(node);
+		endJobs(queues.size());
+		assertThat(kinds()).isEmpty();
+	}
+
+	@Test
+	void issueIsReportedIfItsBacklogCannotBeExamined() {
+		enqueue(this.web, "import", 20, GLOBEX);
+		start();
+		this.fleet.jump(MINUTE);
+		this.database.jdbc().execute("alter table workhorse.activity rename kind to missing");
+		try {
+			assertThat(late().jobs()).isEqualTo(18);
+			assertThat(late().details(Culprit.class)).isEmpty();
+		}
+		finally {
+			this.database.jdbc().execute("alter table workhorse.activity rename missing to kind");
+		}
 	}
 
 	@Test
@@ -194,6 +264,18 @@ class BacklogsIntegrationTests extends AbstractFleetTests {
 		assertThat(step()).isEqualTo(NextStep.ORDERED);
 		endJobs(1);
 		assertThat(step()).isEqualTo(NextStep.KEY_AT_LIMIT);
+	}
+
+	@Test
+	void manyEqualKeysOfAnOrderedQueueDrainWithoutAPause() {
+		List.of("a", "b", "c", "d").forEach((key) -> enqueue(this.web, "import", 5, ACME.concurrencyKey(key)));
+		this.fleet.start(this.database.builder().workOn("default", 8).ordered("default").handler(this.imports));
+		this.fleet.jump(MINUTE);
+		assertThat(late().details(Culprit.class).map(Culprit::dimension)).isNotEqualTo(Optional.of(Dimension.KEY));
+		assertThat(step()).isEqualTo(NextStep.KEYS_IN_ORDER);
+		assertThat(late().nextStep()).doesNotContain("pause");
+		endJobs(20);
+		assertThat(kinds()).isEmpty();
 	}
 
 	// The total limit keeps the node from claiming ahead.

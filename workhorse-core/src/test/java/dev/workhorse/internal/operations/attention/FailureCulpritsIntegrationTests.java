@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import org.springframework.dao.DataAccessException;
+
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for {@link FailureCulprits}. The node "b" fails first, while it is alone.
@@ -68,6 +71,21 @@ class FailureCulpritsIntegrationTests extends AbstractFleetTests {
 		this.fleet.jump(Duration.ofMinutes(1));
 		start("b");
 		assertThat(this.fleet.issues()).extracting(Issue::nextStep).containsExactly(NextStep.SICK_NODE_GONE.text("b"));
+	}
+
+	@Test
+	void issueIsReportedIfItsCulpritCannotBeRead() {
+		this.fleet.stop(failOnB("globex", "globex", "globex", "globex", "globex"));
+		this.database.jdbc().execute("alter function workhorse.older_worker rename to missing");
+		try {
+			assertThat(culprits()).containsExactly("nobody");
+			assertThatExceptionOfType(DataAccessException.class).as("in a transaction, which the failure has aborted")
+				.isThrownBy(() -> this.database.transaction().execute((status) -> this.fleet.issues()))
+				.withStackTraceContaining("older_worker");
+		}
+		finally {
+			this.database.jdbc().execute("alter function workhorse.missing rename to older_worker");
+		}
 	}
 
 	@Test

@@ -35,6 +35,8 @@ class NextStepTests {
 
 	private static final Path WITH_TIMEOUTS = WITH_RESTARTS.resolveSibling("SlowFailuresIntegrationTests.java");
 
+	private static final Path WITH_BACKLOGS = WITH_RESTARTS.resolveSibling("BacklogsIntegrationTests.java");
+
 	private static final Path WITH_STORES = Path
 		.of("src/test/java/dev/workhorse/stores/SeveralStoresIntegrationTests.java");
 
@@ -43,7 +45,8 @@ class NextStepTests {
 		String tests = Files.readString(IN_A_BROWSER) + Files.readString(ON_OWN_SERVERS)
 				+ Files.readString(HANGING_IN_A_BROWSER) + Files.readString(WITH_RESTARTS)
 				+ Files.readString(WITH_CRASHES) + Files.readString(WITH_EVENTS) + Files.readString(WITH_PAUSED_PARTS)
-				+ Files.readString(WITH_CULPRITS) + Files.readString(WITH_TIMEOUTS) + Files.readString(WITH_STORES);
+				+ Files.readString(WITH_CULPRITS) + Files.readString(WITH_TIMEOUTS) + Files.readString(WITH_STORES)
+				+ Files.readString(WITH_BACKLOGS);
 		assertThat(NextStep.values()).as("steps that no test follows")
 			.filteredOn((step) -> !Pattern.compile("(NextStep\\.|, )" + step.name() + "\\b").matcher(tests).find())
 			.isEmpty();

@@ -66,6 +66,28 @@ class PausedHangsIntegrationTests extends AbstractProviderTests {
 	}
 
 	@Test
+	void backlogBehindAJobThatDidNotSeemToHangAtThePauseIsOnlyPaused() {
+		start(1, this.mail);
+		hang(1, enqueue(3));
+		this.fleet.jump(Duration.ofSeconds(11));
+		assertThat(issue("late").details(LateCause.class)).isEmpty();
+		this.jobs.pause("default", ADA);
+		this.fleet.jump(Duration.ofSeconds(100));
+		assertThat(kinds()).containsExactly("paused");
+	}
+
+	@Test
+	void backlogThatArrivesAfterThePauseIsOnlyPaused() {
+		start(1, this.mail);
+		hang(1, enqueue(1));
+		this.fleet.jump(Duration.ofSeconds(60));
+		this.jobs.pause("default", ADA);
+		enqueue(3);
+		this.fleet.jump(Duration.ofSeconds(60));
+		assertThat(kinds()).containsExactly("paused");
+	}
+
+	@Test
 	void backlogThatOnlyThePauseHoldsBackIsOnlyPaused() {
 		start(2, this.mail);
 		hang(1, enqueue(1));
