@@ -66,6 +66,7 @@ public final class FillDatabase {
 				  or exists (
 				    select from workhorse.job_run
 				    where state in ('ready', 'running')
+				      and priority >= -100 -- not parked
 				      and not (type = 'long' and job_id in (select job_id from workhorse.checkpoint))
 				      and not (type in ('batch', 'hanging', 'overdue') and state = 'running')
 				  )

@@ -92,6 +92,11 @@ class ReleasedDataIntegrationTests {
 			version6.assertReadable(bulkAction("kind = 'cancel'"));
 			version6.assertCountedAbortContinues(bulkAction("kind = 'abort' and applied = 0"));
 		}
+		Version7Checks version7 = new Version7Checks(this.node, this::answer);
+		if (dump.version() >= 7) {
+			version7.assertPausesHoldTheirJobs();
+			version7.resumeType();
+		}
 		finishJobs();
 		assertResults(dump);
 		if (dump.version() >= 2) {
@@ -112,10 +117,14 @@ class ReleasedDataIntegrationTests {
 			version6.assertKeysEndWithTheirJobs();
 			version6.assertStartByHandIsARepeat();
 		}
+		if (dump.version() >= 7) {
+			version7.assertResults();
+			version7.assertCopyIsARepeatAndLinkedToItsDeadLetter();
+		}
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "VERSION_5", "VERSION_6" })
+	@EnumSource(names = { "VERSION_5", "VERSION_6", "VERSION_7" })
 	void jobsOfTheReleaseHangByWhatItHasStored(ReleasedDump dump) throws Exception {
 		upgrade(dump);
 		new Version5Checks(this.node, this.jdbc, this::answer).assertJobsHangByTheStoredRunTimeAndTimeout(this.clock);
@@ -145,6 +154,7 @@ class ReleasedDataIntegrationTests {
 		});
 		Version6Calls.addHandlers(builder, "today", () -> {
 		});
+		Version7Calls.addHandlers(builder, "today");
 		this.node = Version4Calls.addHandlers(builder, "today").build();
 		this.node.prepareSchema();
 		this.clock = DatabaseClock.install(this.database.dataSource());
@@ -195,6 +205,9 @@ class ReleasedDataIntegrationTests {
 		}
 		if (dump.version() >= 6) {
 			answers.putAll(Version6Calls.accepted().sendTo(this.node));
+		}
+		if (dump.version() >= 7) {
+			answers.putAll(Version7Calls.started().sendTo(this.node));
 		}
 		answers.put("redrive", this.node.jobs().redrive(answer("redriven"), "again", AUDIT).jobId());
 		assertThat(answers).containsOnlyKeys(this.jdbc.queryForList("select request from answer", String.class))
