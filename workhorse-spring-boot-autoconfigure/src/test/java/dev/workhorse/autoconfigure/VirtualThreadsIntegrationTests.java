@@ -25,6 +25,7 @@ import dev.workhorse.EnqueueRequest;
 import dev.workhorse.EnqueueResult;
 import dev.workhorse.Queue;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.internal.loop.HandlerInterrupts;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
@@ -126,7 +127,9 @@ class VirtualThreadsIntegrationTests {
 				.toList()))
 			.toList();
 		while (!others.stream().allMatch(Future::isDone)) {
-			interrupted.forEach(Thread::interrupt);
+			// Interrupt as a timeout does. Otherwise PoolWatchdog would leave the threads
+			// that spin in HikariCP 7.1, and they would stop all others.
+			interrupted.forEach(HandlerInterrupts.SHARED::interrupt);
 			LockSupport.parkNanos(5_000_000);
 		}
 		over.set(true);
