@@ -11,8 +11,8 @@ import dev.workhorse.internal.setup.SetupWarnings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the job type and key from a payload class that is annotated with {@link JobType}
- * and {@link JobKey}.
+ * Reads the job type and the keys from a payload class that is annotated with
+ * {@link JobType}, {@link JobKey} and {@link ConcurrencyKey}.
  * <p>
  * Applications do not need this class. It is public so that Workhorse's packages can
  * share it.
@@ -26,6 +26,15 @@ public final class PayloadType {
 		@Override
 		protected PayloadType computeValue(Class<?> type) {
 			return new PayloadType(type);
+		}
+	};
+
+	// Apart from TYPES, because children and events work with a faulty @JobKey, which
+	// they ignore.
+	private static final ClassValue<PayloadConcurrencyKey> CONCURRENCY_KEYS = new ClassValue<>() {
+		@Override
+		protected PayloadConcurrencyKey computeValue(Class<?> type) {
+			return new PayloadConcurrencyKey(type, hierarchyOf(type));
 		}
 	};
 
@@ -65,8 +74,7 @@ public final class PayloadType {
 
 	private PayloadType(Class<?> type) {
 		this.type = type;
-		Set<Class<?>> hierarchy = new LinkedHashSet<>();
-		collectSupertypes(type, hierarchy);
+		Set<Class<?>> hierarchy = hierarchyOf(type);
 		List<Class<?>> annotated = hierarchy.stream()
 			.filter((each) -> each.isAnnotationPresent(JobType.class))
 			.toList();
@@ -91,9 +99,8 @@ public final class PayloadType {
 								+ "name it in @JobHandler and pass it to enqueue",
 						this.jobType, type.getName());
 		}
-		boolean proxy = PayloadKey.isProxy(hierarchy);
-		this.key = new PayloadKey(type, hierarchy, proxy);
-		this.earlierReleaseProxyKey = (proxy) ? new PayloadKey(type, Set.of(), false) : null;
+		this.key = new PayloadKey(type, hierarchy);
+		this.earlierReleaseProxyKey = (KeyMembers.isProxy(hierarchy)) ? new PayloadKey(type, Set.of()) : null;
 	}
 
 	private static boolean readKeyWhileUnfinished(Class<?> type, List<JobType> annotations) {
@@ -117,6 +124,12 @@ public final class PayloadType {
 		return text.contains("${") || text.contains("#{");
 	}
 
+	private static Set<Class<?>> hierarchyOf(Class<?> type) {
+		Set<Class<?>> hierarchy = new LinkedHashSet<>();
+		collectSupertypes(type, hierarchy);
+		return hierarchy;
+	}
+
 	private static void collectSupertypes(@Nullable Class<?> type, Set<Class<?>> hierarchy) {
 		if (type != null && hierarchy.add(type)) {
 			collectSupertypes(type.getSuperclass(), hierarchy);
@@ -134,6 +147,26 @@ public final class PayloadType {
 	 */
 	public static PayloadType of(Class<?> type) {
 		return TYPES.get(type);
+	}
+
+	/**
+	 * Check the {@link ConcurrencyKey} of a payload class.
+	 * @param type the class
+	 * @return whether it has such a member
+	 * @throws InvalidRequestException if the annotation is used wrongly
+	 */
+	public static boolean declaresConcurrencyKey(Class<?> type) {
+		return CONCURRENCY_KEYS.get(type).isDeclared();
+	}
+
+	/**
+	 * Read the {@link ConcurrencyKey} of a payload.
+	 * @param payload the payload
+	 * @return the key, {@code null} if the payload has none
+	 * @throws InvalidRequestException if the annotation or the value is invalid
+	 */
+	public static @Nullable String concurrencyKey(@Nullable Object payload) {
+		return (payload != null) ? CONCURRENCY_KEYS.get(payload.getClass()).read(payload) : null;
 	}
 
 	private Duration parseTtl(String text) {

@@ -46,6 +46,13 @@ public final class CopiedPayload {
 	}
 
 	/**
+	 * Return the original's payload, or {@code null} if it cannot be read.
+	 */
+	public @Nullable Object storedValue() {
+		return this.stored.value();
+	}
+
+	/**
 	 * Whether the JSON that the class writes can stand for the sent JSON. It can if it
 	 * loses nothing of the original. Typed values then go through the class as those of a
 	 * new job do, since it may encrypt or omit them on purpose. Otherwise the handler

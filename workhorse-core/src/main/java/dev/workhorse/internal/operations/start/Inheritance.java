@@ -45,9 +45,6 @@ public record Inheritance(String queue, @Nullable String concurrencyKey, List<St
 		if (!this.tags.isEmpty()) {
 			copied = copied.tags(this.tags.toArray(String[]::new));
 		}
-		if (this.concurrencyKey != null) {
-			copied = copied.concurrencyKey(this.concurrencyKey);
-		}
 		return (keepOptions) ? addKeptOptionsTo(copied) : copied;
 	}
 

@@ -4,6 +4,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.UUID;
 
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.JobField;
+import dev.workhorse.internal.job.RunOptions;
 import dev.workhorse.internal.operations.start.StartResult.Outcome;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id its id
  * @param inheritance the values that its copy takes
+ * @param concurrencyKeyWasOption whether its request named the concurrency key
  * @param failed whether it has failed permanently
  * @param dismissed whether an operator has dismissed it
  * @param successor the job that has taken over its work after its failure: a newer job,
@@ -19,12 +23,23 @@ import org.jspecify.annotations.Nullable;
  * @param obstacle why it cannot be run again, such as {@code erased}, if there is a
  * reason; from the SQL function {@code recovery_obstacle}
  */
-record Original(UUID id, Inheritance inheritance, boolean failed, boolean dismissed, @Nullable UUID successor,
-		@Nullable String obstacle) {
+record Original(UUID id, Inheritance inheritance, boolean concurrencyKeyWasOption, boolean failed, boolean dismissed,
+		@Nullable UUID successor, @Nullable String obstacle) {
 
 	static Original read(ResultSet row, int index) throws SQLException {
-		return new Original(row.getObject("id", UUID.class), Inheritance.read(row), row.getBoolean("failed"),
+		return new Original(row.getObject("id", UUID.class), Inheritance.read(row),
+				RunOptions.parse(row.getString("options")).isGiven(JobField.CONCURRENCY_KEY), row.getBoolean("failed"),
 				row.getBoolean("dismissed"), row.getObject("successor_id", UUID.class), row.getString("obstacle"));
+	}
+
+	/**
+	 * Add the options for a copy. A concurrency key that was no option does not become
+	 * one, or it could not be edited in a copy of the copy.
+	 */
+	EnqueueOptions.Schedulable addOptionsTo(EnqueueOptions.Schedulable options, boolean keepOptions) {
+		EnqueueOptions.Schedulable copied = this.inheritance.addTo(options, keepOptions);
+		String key = this.inheritance.concurrencyKey();
+		return (key != null && this.concurrencyKeyWasOption) ? copied.concurrencyKey(key) : copied;
 	}
 
 	/**

@@ -13,9 +13,10 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
  * Creates a job for each subscriber of an event. Every node with a worker runs this loop,
- * whatever its queues and handlers, and skips events that another node has locked. The
- * loop does not poll. It is woken by notifications of new events, and by the
- * {@link JobPromoter} when a poll sees pending events.
+ * whatever its queues and handlers, and skips events that another node has locked. Events
+ * with a concurrency key are dispatched by one node at a time. The loop does not poll. It
+ * is woken by notifications of new events, and by the {@link JobPromoter} when a poll
+ * sees pending events.
  */
 public final class EventDispatcher extends Loop {
 
@@ -55,8 +56,9 @@ public final class EventDispatcher extends Loop {
 		MapSqlParameterSource values = new MapSqlParameterSource("max_events", MAX_EVENTS_PER_STATEMENT)
 			.addValue("max_subscribers", MAX_SUBSCRIBERS_PER_DISPATCH);
 		return this.jdbc.queryOne(DISPATCH_EVENTS, values, (row, index) -> {
-			SqlValues.texts(row, "queues")
-				.forEach((queue) -> this.wakeUps.jobsReadyForAllNodes(queue, ScanHint.ofNewJobs(Duration.ZERO)));
+			Duration dueFor = Duration.ofMillis(Math.max(0, row.getLong("due_for_ms")));
+			ScanHint hint = ScanHint.ofNewJobs(Duration.ZERO).agedBy(dueFor);
+			SqlValues.texts(row, "queues").forEach((queue) -> this.wakeUps.jobsReadyForAllNodes(queue, hint));
 			if (row.getBoolean("awaited")) {
 				this.wakeUps.wakePromoterAfter(Duration.ZERO);
 			}

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 
 import dev.workhorse.RetryPolicy;
@@ -28,19 +29,23 @@ final class StartFormView {
 
 	private final StartQueues.Choices queues;
 
-	StartFormView(Jobs jobs, JobStarts starts, String type) {
+	private final boolean concurrencyKeyInPayload;
+
+	StartFormView(Jobs jobs, JobStarts starts, String type, @Nullable UUID original) {
 		this.jobs = jobs;
 		this.schema = ValueMasker.parse(starts.payloads().schema(type));
 		this.queues = starts.queues().of(type);
+		this.concurrencyKeyInPayload = starts.takesConcurrencyKeyFromPayload(type, original);
 	}
 
 	Form ofNewJob() {
-		return new Form(this.schema, null, this.queues.preset(), describe(this.queues.allowed()), null);
+		return new Form(this.schema, null, this.queues.preset(), describe(this.queues.allowed()), null,
+				this.concurrencyKeyInPayload);
 	}
 
 	Form ofCopy(String payload, Inheritance inheritance, ValueMasker masker) {
 		return new Form(this.schema, payload, inheritance.queue(), describe(List.of(inheritance.queue())),
-				Kept.of(inheritance, masker));
+				Kept.of(inheritance, masker), this.concurrencyKeyInPayload);
 	}
 
 	private List<QueueChoice> describe(Collection<String> names) {
@@ -60,9 +65,10 @@ final class StartFormView {
 	 * @param queue the queue of a copy, or the one to offer for a new job
 	 * @param queues the queues that the job can have
 	 * @param kept the other values that a copy takes from its original
+	 * @param concurrencyKeyInPayload whether the payload can decide the concurrency key
 	 */
 	record Form(@Nullable Object schema, @Nullable String payload, @Nullable String queue, List<QueueChoice> queues,
-			@Nullable Kept kept) implements OperationResponseBody {
+			@Nullable Kept kept, boolean concurrencyKeyInPayload) implements OperationResponseBody {
 	}
 
 	private record QueueChoice(String name, boolean served, boolean paused, boolean ordered) {
