@@ -59,9 +59,13 @@ final class EventTraffic implements Traffic {
 	@Override
 	public void check(Evidence evidence) {
 		evidence.check("an event's dedupe key has one event", SEVERAL_EVENTS, EVENT);
-		evidence.check("an event makes one job for each subscriber", NOT_ONE_JOB_EACH, EVENT,
-				String.join(",", SUBSCRIBERS));
-		SUBSCRIBERS.forEach(evidence::checkNobodyElseAsked);
+		checkSubscribers(evidence, EVENT, SUBSCRIBERS);
+	}
+
+	static void checkSubscribers(Evidence evidence, String kind, List<String> subscribers) {
+		evidence.check(kind + ": an event makes one job for each subscriber", NOT_ONE_JOB_EACH, kind,
+				String.join(",", subscribers));
+		subscribers.forEach(evidence::checkNobodyElseAsked);
 	}
 
 }

@@ -2,6 +2,7 @@ package dev.workhorse.model;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -32,6 +33,11 @@ final class Events {
 				Move.always(4, (draw) -> new DispatchEvents(draw.node())));
 	}
 
+	/** The concurrency key that the resolver gives an event. */
+	static @Nullable String groupOf(int content) {
+		return Arrays.asList("x", "y", "x", null).get(content % 4);
+	}
+
 	private void add(Event event) {
 		this.emitted.add(event);
 		this.pending.add(event);
@@ -46,7 +52,7 @@ final class Events {
 		return first != null && !this.pending.contains(first);
 	}
 
-	record Event(int content, long time) {
+	record Event(int content, long time, @Nullable String group) {
 	}
 
 	record Emit(int content, boolean withKey) implements Step.Call {
@@ -66,7 +72,7 @@ final class Events {
 				if (this.withKey) {
 					events.keyHolder = id;
 				}
-				events.add(new Event(this.content, world.now));
+				events.add(new Event(this.content, world.now, groupOf(this.content)));
 			};
 		}
 
@@ -77,7 +83,7 @@ final class Events {
 		@Override
 		public Runnable send(World world) {
 			world.store.emitFromSql(NAME, this.content);
-			return () -> world.events.add(new Event(this.content, world.now));
+			return () -> world.events.add(new Event(this.content, world.now, null));
 		}
 
 	}
@@ -96,8 +102,8 @@ final class Events {
 						.toList();
 					Violation.expect(1, made.size(), "number of jobs for a subscriber", event);
 					Job job = world.accept("e" + event.content() + queue, made.get(0).id())
-						.define(program, Options.in(queue), event.content());
-					job.place = job.place.or(event.time());
+						.define(program, Options.in(queue).inGroup(event.group()), event.content());
+					job.place = (event.group() != null) ? Place.at(event.time()) : job.place.or(event.time());
 					job.forEvent = true;
 				});
 			}

@@ -60,6 +60,15 @@ class EventStatementsIntegrationTests extends AbstractStatementTests {
 				payload);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "acme, -9, -9", "acme, 9, 0", ", -9, 0" })
+	void jobWithAKeyIsReadySinceItsEvent(String key, int emittedAt, int dueAt) {
+		subscribe("a").run();
+		execute("update workhorse.event set concurrency_key = ? where id = ?", key, event("{}", at(emittedAt)));
+		assertThat(dispatch().value("due_for_ms")).hasToString(Integer.toString(-dueAt * 1_000));
+		assertThat(select("select state, run_at from workhorse.job_run").row()).containsExactly("ready", at(dueAt));
+	}
+
 	@Test
 	void waitingJobsAreWokenOnlyByTheFirstRoundOfAnEvent() {
 		Stream.of("a", "b").forEach((type) -> subscribe(type).run());

@@ -15,6 +15,7 @@ import org.junit.platform.suite.api.Suite;
 		"dev.workhorse.DebounceIntegrationTests", "dev.workhorse.ThrottleIntegrationTests",
 		"dev.workhorse.WhileUnfinishedIntegrationTests", "dev.workhorse.conductor.SlotsIntegrationTests",
 		"dev.workhorse.internal.worker.claim.StoredOrderIntegrationTests",
+		"dev.workhorse.internal.event.KeyedEventsIntegrationTests",
 		"dev.workhorse.internal.link.DependenciesIntegrationTests",
 		"dev.workhorse.internal.link.OpenPrerequisiteIntegrationTests",
 		"dev.workhorse.internal.operations.bulk.ErasureReachIntegrationTests" })
@@ -30,6 +31,8 @@ import org.junit.platform.suite.api.Suite;
 		name = "pausedTypeWaitsWhileOthersGoOnAndKeepsItsOrder")
 @SelectMethod(typeName = "dev.workhorse.internal.worker.pause.PartPausesIntegrationTests",
 		name = "handlerPausesItsKeyWithoutUsingAnAttempt")
+@SelectMethod(typeName = "dev.workhorse.DefaultConcurrencyKeysIntegrationTests",
+		name = "failureJobAndRedriveKeepTheKeyOfTheirOriginal")
 class ContractTests {
 
 }
