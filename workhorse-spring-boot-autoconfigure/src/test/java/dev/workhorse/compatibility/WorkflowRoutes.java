@@ -96,6 +96,7 @@ final class WorkflowRoutes {
 				this.responses.act(path, "resume", Map.of("pauseId", pause.path("id").asString()));
 			}
 		}
+		assertThat(get("key-queues").findValues("typesWithoutKey")).isNotEmpty();
 		assertThat(get("type-queues/logging").path("items")).isNotEmpty();
 		assertThat(get("diagnoses/{keyed}").has("concurrencyKey")).isTrue();
 	}

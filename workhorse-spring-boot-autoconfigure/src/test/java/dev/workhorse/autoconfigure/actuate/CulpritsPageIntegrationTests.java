@@ -158,7 +158,9 @@ class CulpritsPageIntegrationTests {
 		enqueue("mail", "quick", 2, EnqueueOptions.defaults());
 		fallBehind(4, FOUR_SLOTS, "workhorse.worker.queues.other.concurrency=1");
 		this.issues.read("late", NextStep.FLOODING_TYPE, "import");
-		assertThat(this.browser.text()).contains("The type import has 92%").containsOnlyOnce("concurrencyKey");
+		assertThat(this.browser.text()).contains("The type import has 92%")
+			.containsOnlyOnce("@ConcurrencyKey")
+			.doesNotContain("concurrencyKey");
 		view("26 jobs found.");
 		this.issues.read("late", NextStep.FLOODING_TYPE, "import");
 		takeStep("Pause type…");

@@ -57,7 +57,7 @@ class OwnJobsBeanIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "", "/part-pauses", "/queue-usage" })
+	@ValueSource(strings = { "", "/part-pauses", "/queue-usage", "/key-queues" })
 	void viewsOfThePageLoad(String path) throws Exception {
 		URI uri = URI.create("http://localhost:%s/actuator/workhorse%s"
 			.formatted(application.getEnvironment().getProperty("local.server.port"), path));

@@ -3,7 +3,8 @@
 import { html } from './preact.js';
 import { get, post } from './api.js';
 import { many, number } from './format.js';
-import { ConcurrencyKey, PauseKey, PauseTypeInQueue } from './pause-part.js';
+import { PauseKey } from './pause-key.js';
+import { ConcurrencyKey, PauseTypeInQueue } from './pause-part.js';
 import { Act } from './question.js';
 
 /**

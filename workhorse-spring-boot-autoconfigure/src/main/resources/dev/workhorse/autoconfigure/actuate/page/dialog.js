@@ -68,6 +68,8 @@ export function submitted(event) {
   return fields;
 }
 
+/** @param {Error & { status?: number }} error */
+export const failureText = (error) => (error.status ? error.message : 'The application is not responding. It is safe to try again.');
+
 /** @param {{ error?: Error & { status?: number } }} props */
-export const Failure = ({ error }) => error && html`
-  <p class="warning" role="alert">${error.status ? error.message : 'The application is not responding. It is safe to try again.'}</p>`;
+export const Failure = ({ error }) => error && html`<p class="warning" role="alert">${failureText(error)}</p>`;

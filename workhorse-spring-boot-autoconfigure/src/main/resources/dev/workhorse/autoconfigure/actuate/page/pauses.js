@@ -1,11 +1,12 @@
-// The paused job types and concurrency keys, and how to resume them.
+// The paused job types and concurrency keys.
 
 import { html } from './preact.js';
-import { get, post } from './api.js';
+import { get } from './api.js';
 import { count, many, number } from './format.js';
 import { Field, Filter, Next, Table, Time } from './parts.js';
 import { ConcurrencyKey } from './pause-part.js';
-import { Act, HowToAct } from './question.js';
+import { HowToAct } from './question.js';
+import { Resume, ResumeType, whoAndWhy } from './resume-part.js';
 import { link } from './route.js';
 
 /**
@@ -30,31 +31,6 @@ const Part = ({ type, concurrencyKey }) => html`
     && html`${type ? ' with the key ' : 'the key '}<${ConcurrencyKey} value=${concurrencyKey} />`}`;
 
 /**
- * Names each pause by its id, so that its key may be masked.
- * @param {{ label: string, pauses: PartPause[] }} props
- */
-function Resume({ label, pauses }) {
-  const [{ type, concurrencyKey }] = pauses;
-  const name = concurrencyKey == null ? type : `this key${type ? ` of ${type}` : ''}`;
-  const where = pauses.map(({ queue }) => queue).join(', ');
-
-  /** @param {object} audit */
-  async function run(audit) {
-    const outcomes = [];
-    for (const { id, queue } of pauses) {
-      outcomes.push((await post(`part-pauses/${queue}`, { action: 'resume', pauseId: id, ...audit })).outcome);
-    }
-    return outcomes.includes('resumed') ? `Resumed ${name} in ${where}.` : 'There was nothing to do.';
-  }
-
-  const delayed = pauses.some(({ source }) => source === 'handler')
-    && ' The job that asked for this pause keeps its delay, unless you choose Run now on it.';
-  return html`
-    <${Act} label=${label} title=${`Resume ${name} in ${where}?`} confirm="Resume" run=${run}
-      text=${html`${concurrencyKey != null && html`The key is <${ConcurrencyKey} value=${concurrencyKey} />. `}Its jobs start again, unless another pause covers them.${delayed}`} />`;
-}
-
-/**
  * One dialog pauses a type in several queues, so one resumes it, too.
  * @param {PartPause[]} pauses
  */
@@ -68,11 +44,11 @@ function inSeveralQueues(pauses) {
 /** @type {{ name: string, kind?: string, cell: (pause: PartPause) => unknown }[]} */
 const COLUMNS = [
   { name: 'paused', cell: (pause) => html`<${Part} ...${pause} /> in <a href=${link('queue', pause.queue)}>${pause.queue}</a>` },
-  { name: 'who and why', kind: 'main', cell: ({ source, by, reason }) => `${source === 'handler' ? `the handler of ${by}` : by}: ${reason}` },
+  { name: 'who and why', kind: 'main', cell: whoAndWhy },
   { name: 'since', kind: 'number', cell: ({ pausedAt }) => html`<${Time} at=${pausedAt} />` },
   { name: 'until', kind: 'number', cell: ({ until }) => (until ? html`<${Time} at=${until} />` : 'you resume it') },
   { name: 'jobs waiting', kind: 'number', cell: ({ waitingJobs, capped }) => count({ count: waitingJobs, capped }) },
-  { name: '', kind: 'buttons', cell: (pause) => html`<${Resume} label="Resume…" pauses=${[pause]} />` },
+  { name: '', kind: 'buttons', cell: (pause) => html`<${Resume} pause=${pause} />` },
 ];
 
 /** @param {{ items: PartPause[] }} props */
@@ -80,7 +56,7 @@ const PauseTable = ({ items }) => html`
   <div class="pauses">
     <${Table} label="Pauses" columns=${COLUMNS} rows=${items.map((pause) => ({ key: pause.id, ...pause }))} empty="No such type or key is paused." />
     <div class="buttons">${inSeveralQueues(items).map((group) => html`
-      <${Resume} key=${group[0].type} label=${`Resume ${group[0].type} in ${many(group.length, 'queue')}…`} pauses=${group} />`)}</div>
+      <${ResumeType} key=${group[0].type} label=${`Resume ${group[0].type} in ${many(group.length, 'queue')}…`} pauses=${group} />`)}</div>
   </div>`;
 
 /**

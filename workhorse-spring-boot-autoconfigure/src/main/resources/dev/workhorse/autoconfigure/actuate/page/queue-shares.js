@@ -3,7 +3,8 @@
 import { html, useState } from './preact.js';
 import { many, number } from './format.js';
 import { Table } from './parts.js';
-import { ConcurrencyKey, PauseKey, PauseTypeInQueue } from './pause-part.js';
+import { PauseKey } from './pause-key.js';
+import { ConcurrencyKey, PauseTypeInQueue } from './pause-part.js';
 import { PausedParts } from './pauses.js';
 import { link } from './route.js';
 

@@ -1,0 +1,62 @@
+package dev.workhorse.growth;
+
+import java.util.List;
+
+import dev.workhorse.internal.operations.reports.StoreReports;
+import dev.workhorse.internal.operations.shares.KeyQueues;
+import dev.workhorse.internal.operations.shares.KeyQueues.KeyQueue;
+import dev.workhorse.internal.operations.shares.SpellingWarnings;
+import dev.workhorse.operations.QueuePart;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Finds where to pause a key beside up to 100,000 jobs, with the planner's default
+ * settings, which the application's pool has.
+ */
+@Tag(Kind.COST)
+class KeyQueuesGrowthIntegrationTests extends AbstractGrowthTests {
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void oldJobsAreFoundWithoutReadingTheBacklog(boolean analyzed) {
+		assertFlat("queues of a key", 10_000, (size) -> {
+			start((payload, job) -> null);
+			seedBacklog(size);
+			if (analyzed) {
+				sql("analyze workhorse.job, workhorse.job_run");
+			}
+			sql("reset enable_seqscan; reset enable_bitmapscan; reset plan_cache_mode");
+			KeyQueues queues = StoreReports.of(this.node).keyQueues();
+			return blocks(() -> {
+				assertThat(queues.list().items()).containsExactly(new KeyQueue("default", List.of("keyless")),
+						new KeyQueue("rare", List.of()));
+				assertThat(warnings(queues, "acme")).isEmpty();
+				assertThat(warnings(queues, "amce")).hasSize(1);
+			});
+		});
+	}
+
+	private void seedBacklog(int size) {
+		seedJobs("work", size);
+		sql("""
+				update workhorse.job
+				set queue = case payload when '1' then 'rare' else queue end,
+				  type = case payload when '2' then 'keyless' else type end,
+				  concurrency_key = case payload when '1' then 'acme' when '2' then null else 'globex' end""");
+		sql("""
+				insert into workhorse.job_run (job_id, queue, type, concurrency_key, priority, run_at, state, attempt, fence)
+				select id, queue, type, concurrency_key, 0, created_at, 'ready', 0, 0 from workhorse.job""");
+		sql("vacuum workhorse.job");
+	}
+
+	private static List<String> warnings(KeyQueues queues, String key) {
+		QueuePart part = QueuePart.ofKey("default", key);
+		return queues.recheckSpelling(part, true, List.of(SpellingWarnings.keyUnusedInQueue(part)));
+	}
+
+}
