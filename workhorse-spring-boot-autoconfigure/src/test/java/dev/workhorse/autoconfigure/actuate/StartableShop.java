@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
+import dev.workhorse.ConcurrencyKey;
 import dev.workhorse.JobKey;
 import dev.workhorse.JobType;
 import dev.workhorse.handler.JobContext;
@@ -87,7 +88,8 @@ class StartableShop {
 		}
 
 		@JobHandler
-		void export(Export export) {
+		String export(Export export, JobContext job) {
+			return "for " + job.concurrencyKey();
 		}
 
 		@JobHandler("print")
@@ -127,7 +129,7 @@ class StartableShop {
 	}
 
 	@JobType(value = "export", keyWhileUnfinished = true)
-	record Export(@JobKey String customer) {
+	record Export(@JobKey @ConcurrencyKey String customer) {
 	}
 
 	/**

@@ -1,6 +1,8 @@
 package dev.workhorse.docs.shipping
 
+import dev.workhorse.ConcurrencyKey
 import dev.workhorse.EnqueueOptions
+import dev.workhorse.PayloadType
 import dev.workhorse.Queue
 import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration
 import dev.workhorse.event.DurableEventListener
@@ -66,6 +68,14 @@ class KotlinIntegrationTests @Autowired constructor(
 	@BeforeEach
 	fun reset() {
 		carrier.booked.clear()
+	}
+
+	@Test
+	fun `concurrency key is found on a property and on its getter`() {
+		data class OnProperty(@ConcurrencyKey val customer: String?)
+		data class OnGetter(@get:ConcurrencyKey val customer: Long)
+		assertThat(listOf(OnProperty("acme"), OnProperty(null), OnGetter(7)).map(PayloadType::concurrencyKey))
+			.containsExactly("acme", null, "7")
 	}
 
 	@Test

@@ -6,9 +6,11 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
+import dev.workhorse.ConcurrencyKey;
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueOutcome;
 import dev.workhorse.JobKey;
+import dev.workhorse.PayloadType;
 import dev.workhorse.Queue;
 import dev.workhorse.ReadOnlyTransactionException;
 import jakarta.persistence.Entity;
@@ -149,6 +151,7 @@ class JpaTransactionIntegrationTests {
 				.executeWithoutResult((status) -> {
 					OrderEntity proxy = application.bean(EntityManager.class).getReference(OrderEntity.class, id);
 					assertThat(proxy).isInstanceOf(HibernateProxy.class);
+					assertThat(PayloadType.concurrencyKey(proxy)).isEqualTo(id);
 					assertThat(queue.enqueue("order.index", proxy)).isEqualTo(job);
 				});
 		}
@@ -219,6 +222,7 @@ class JpaTransactionIntegrationTests {
 
 		@Id
 		@JobKey
+		@ConcurrencyKey
 		private String id;
 
 		OrderEntity() {
