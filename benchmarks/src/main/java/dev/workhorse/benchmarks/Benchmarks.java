@@ -13,9 +13,9 @@ public final class Benchmarks {
 
 	private static final List<Workload> WORKLOADS = List.of(new RequestsWorkload(), new SteadyWorkload(),
 			new FleetWorkload(), new EnqueueWorkload(), new EventsWorkload(), new SqlEventsWorkload(),
-			DrainWorkload.noOp(), DrainWorkload.payloads(), new BurstWorkload(), new WorkflowsWorkload(),
-			new GroupWorkload(), new BulkWorkload(), new LatencyWorkload(), new RecurringWorkload(),
-			new BacklogWorkload(), new OldTransactionWorkload(), new OldSnapshotWorkload(),
+			new KeyedEventsWorkload(), DrainWorkload.noOp(), DrainWorkload.payloads(), new BurstWorkload(),
+			new WorkflowsWorkload(), new GroupWorkload(), new BulkWorkload(), new LatencyWorkload(),
+			new RecurringWorkload(), new BacklogWorkload(), new OldTransactionWorkload(), new OldSnapshotWorkload(),
 			new OldSnapshotLimitsWorkload(), new LimitsWorkload(), new PausedWorkload(), new ViewsWorkload(),
 			new IdleWorkload(), new StoresWorkload(), new StoreListWorkload(), new MemoryWorkload(),
 			new NodesWorkload(), new SignalsWorkload(), new FlowWorkload());
