@@ -1,7 +1,7 @@
 -- Prints one line for each broken promise.
 select format('%s of round %s ran %s times', kind, round, count(id))
 from round
-cross join unnest(array['default', 'ordered', 'limited', 'rated', 'first-step', 'child', 'last-step']) as kind
+cross join unnest(array['default', 'ordered', 'limited', 'rated', 'first-step', 'child', 'last-step', 'booked']) as kind
 left join execution using (round, kind)
 group by kind, round
 having count(id) <> 1;
@@ -56,6 +56,14 @@ from (
   where job.queue = 'rated'
 ) as counted
 where starts > 55;
+
+select format('job %s has the key %s', id, concurrency_key) from workhorse.job where concurrency_key <> payload ->> 'key';
+
+select format('the versions did not repeat each other''s %s with and without a key', type)
+from workhorse.job
+where type in ('steps', 'book')
+group by type
+having count(concurrency_key) in (0, count(*));
 
 -- A run proves nothing unless the versions have shared the work.
 select format('only one version ran %s after the upgrade', kind)
