@@ -3,6 +3,7 @@ package dev.workhorse.autoconfigure.actuate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
+import dev.workhorse.ConcurrencyKey;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.RetryPolicy;
@@ -170,6 +172,27 @@ class CulpritsPageIntegrationTests {
 		endSlowJobsUntilOthersRun(2);
 		resume();
 		assertAllDone();
+	}
+
+	@Test
+	void annotatedPayloadNamesTheCustomerAsTheHintSaysAndARedeliveryIsStillReplayed() throws Exception {
+		importsTakeLong();
+		Queue queue = page.bean(Queue.class);
+		EnqueueOptions delivery = EnqueueOptions.idempotencyKey("delivery 1");
+		UUID first = queue.enqueue("import", new PlainImport("globex"), delivery);
+		IntStream.range(0, 5).forEach((i) -> queue.enqueue("import", new PlainImport("globex")));
+		this.workers.pass(MINUTE);
+		this.workers.deploy(List.of(HandlerDefinition.of("import", KeyedImport.class, (payload, job) -> {
+			this.slowJobsThatMayEnd.acquire();
+			return null;
+		})), FOUR_SLOTS);
+		awaitJobs("running", 4);
+		page.open("overview").awaitText("@ConcurrencyKey on the payload, or with a ConcurrencyKeyResolver bean");
+
+		assertThat(queue.enqueue("import", new KeyedImport("globex"), delivery)).isEqualTo(first);
+		IntStream.range(0, 30).forEach((i) -> queue.enqueue("import", new KeyedImport("globex")));
+		queue.enqueue("import", new KeyedImport("acme"));
+		assertThat(page.open("overview").awaitText("The key globex has")).doesNotContain("@ConcurrencyKey");
 	}
 
 	@ParameterizedTest
@@ -412,6 +435,12 @@ class CulpritsPageIntegrationTests {
 		Polling.await("the jobs").until(this.jobs::countLive, List::isEmpty);
 		Polling.await("the end of all issues").until(() -> this.jobs.issues().items(), List::isEmpty);
 		assertThat(this.done).containsExactlyInAnyOrderElementsOf(this.enqueued);
+	}
+
+	record PlainImport(String customer) {
+	}
+
+	record KeyedImport(@ConcurrencyKey String customer) {
 	}
 
 	@SpringBootConfiguration(proxyBeanMethods = false)

@@ -103,9 +103,9 @@ class KeyPausesPageIntegrationTests {
 		page.bean(Queue.class).enqueue("newsletter", "", EnqueueOptions.defaults().queue("mail"));
 		page.bean(Queue.class).enqueue("export", "", EnqueueOptions.defaults().queue("bulk"));
 		page.open("job/" + run("bulk", "acme")).click("Pause key…");
-		this.browser.awaitText("such jobs of export, newsletter.");
+		this.browser.awaitText("from a sample: export, newsletter.");
 		toggle("Only in the queue bulk");
-		assertThat(this.browser.awaitText("The key ****** in the queue bulk")).contains("such jobs of export.");
+		assertThat(this.browser.awaitText("The key ****** in the queue bulk")).contains("from a sample: export.");
 		page.confirm("Pause");
 		this.browser.awaitText("The jobs are paused");
 		assertAcmeIsPausedIn("bulk");

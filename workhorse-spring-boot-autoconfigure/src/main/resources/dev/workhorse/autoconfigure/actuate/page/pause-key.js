@@ -37,7 +37,7 @@ function useScope(queue) {
 function TypesWithoutKey({ known, chosen }) {
   const types = [...new Set(known?.items.filter(({ queue }) => chosen.includes(queue)).flatMap((item) => item.typesWithoutKey))].sort();
   return types.length === 0 ? html`<p class="hint">Jobs without a key would go on. A sample of jobs and schedules has none.</p>` : html`
-    <p class="warning">Jobs without a key go on. A sample has such jobs of <b>${types.slice(0, MAX_TYPES).join(', ')}</b>${
+    <p class="warning">Jobs without a key go on. Their types, from a sample: <b>${types.slice(0, MAX_TYPES).join(', ')}</b>${
       types.length > MAX_TYPES && ` and ${number(types.length - MAX_TYPES)} more`}.</p>
     <p class="hint">To give new ones a key, use <code>@ConcurrencyKey</code> on their payload, or a <code>ConcurrencyKeyResolver</code> bean.</p>`;
 }

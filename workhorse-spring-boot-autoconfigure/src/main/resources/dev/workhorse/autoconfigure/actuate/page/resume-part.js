@@ -49,7 +49,7 @@ async function resume(pauses, { by, reason }) {
 function question(pauses) {
   const [{ concurrencyKey }] = pauses;
   const delayed = pauses.some(({ source }) => source === 'handler')
-    && ' The job that asked for this pause keeps its delay, unless you choose Run now on it.';
+    && ' A job that asked for a pause keeps its delay, unless you choose Run now on it.';
   return {
     title: `Resume ${nameOf(pauses[0])} in ${queuesOf(pauses)}?`,
     text: html`${concurrencyKey != null && html`The key is <${ConcurrencyKey} value=${concurrencyKey} />. `}Its jobs start again, unless another pause covers them.${delayed}`,
