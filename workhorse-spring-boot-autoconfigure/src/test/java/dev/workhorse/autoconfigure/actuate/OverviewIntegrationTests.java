@@ -44,8 +44,6 @@ class OverviewIntegrationTests {
 				browser.look(1240, 889, dark);
 				browser.open("about:blank");
 				browser.open(WorkhorsePageIntegrationTests.address(shop, ""));
-				// A load can miss the counts that the node is just storing, at the full
-				// minute. The next update has them.
 				assertThat(browser.awaitText("18 failed jobs")).contains("Three issues need attention",
 						"17 × invoice.capture failed", "1 × label.print failed", "search is", "302 ready, 10 running",
 						"jobs succeeded in the last hour", "Requests in the last hour");
