@@ -65,9 +65,14 @@ record Arguments(List<String> only, int warmUp, int rounds, Duration each, doubl
 	 * Return the sentence that tells how a table was measured.
 	 */
 	String method(String machine) {
-		String scaled = (this.scale != 1) ? " --scale " + this.scale : "";
-		return "%s; `--rounds %d --warm-up %d --millis %d%s`.%n".formatted(machine, this.rounds, this.warmUp,
-				this.each.toMillis(), scaled);
+		return "%s; `--rounds %d --warm-up %d %s`.%n".formatted(machine, this.rounds, this.warmUp, sizeOptions());
+	}
+
+	/**
+	 * Return the options that set how long a case lasts, and how many jobs it has.
+	 */
+	String sizeOptions() {
+		return "--millis " + this.each.toMillis() + ((this.scale != 1) ? " --scale " + this.scale : "");
 	}
 
 	int jobs(int number) {

@@ -67,7 +67,7 @@ public final class Benchmarks {
 					System.out.printf("%s took %d s%n", workload.name(),
 							Duration.ofNanos(System.nanoTime() - start).toSeconds());
 					String table = section.markdown().strip();
-					String method = arguments.method(Versions.in(table) + ", " + database.facts());
+					String method = workload.method(arguments, Versions.in(table) + ", " + database.facts());
 					// a part of a table must not replace the whole
 					if (arguments.cases().words().isEmpty()) {
 						report.write(workload.name(), new Section(table + "\n\n" + method, section.chart()));

@@ -56,6 +56,12 @@ final class PausedWorkload implements Workload {
 		return new Section(table.toString(), null);
 	}
 
+	// Measures each case once, so --rounds and --warm-up do not apply.
+	@Override
+	public String method(Arguments arguments, String machine) {
+		return "%s; `%s`.%n".formatted(machine, arguments.sizeOptions());
+	}
+
 	/**
 	 * Return the blocks for each job: those of its claims, and of all statements.
 	 */

@@ -15,4 +15,11 @@ interface Workload {
 	 */
 	Section run(BenchmarkDatabase database, Arguments arguments) throws Exception;
 
+	/**
+	 * Return the sentence that tells how its table was measured.
+	 */
+	default String method(Arguments arguments, String machine) {
+		return arguments.method(machine);
+	}
+
 }

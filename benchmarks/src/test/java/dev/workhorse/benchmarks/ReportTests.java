@@ -143,6 +143,14 @@ class ReportTests {
 	}
 
 	@Test
+	void tableThatIsMeasuredOnceNamesNoRounds() {
+		Arguments arguments = Arguments.parse("--rounds", "3", "--scale", "0.5");
+		assertThat(new PausedWorkload().method(arguments, "2 cores"))
+			.startsWith("2 cores; `--millis 2000 --scale 0.5`.");
+		assertThat(arguments.method("2 cores")).contains("`--rounds 3 --warm-up 30 --millis 2000 --scale 0.5`");
+	}
+
+	@Test
 	void argumentsAreChecked() throws Exception {
 		assertThat(Arguments.parse("--only", "drain,idle", "--rounds", "3").only()).containsExactly("drain", "idle");
 		assertThatIllegalArgumentException().isThrownBy(() -> Arguments.parse("--wrong", "1"))
