@@ -74,7 +74,8 @@ class LifeOfAJobIntegrationTests {
 	@ParameterizedTest
 	@EnumSource
 	void diagramHasEveryState(JobState state) throws IOException {
-		assertThat(page()).contains("--> " + state.label());
+		assertThat(page()).contains("(../images/life-of-a-job.svg)");
+		assertThat(Path.of("../docs/images/life-of-a-job.svg")).content().contains(">" + state.label() + "</text>");
 	}
 
 	private void assertState(UUID id, JobState state, int attempt) throws IOException {
