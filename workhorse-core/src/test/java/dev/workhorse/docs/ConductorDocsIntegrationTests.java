@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.JobType;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.conductor.InvokeOutcome;
@@ -33,12 +34,14 @@ class ConductorDocsIntegrationTests {
 	@Test
 	void lastRequestAlwaysRuns() {
 		String orderId = "order-16";
+		// tag::latest[]
 		InvokeOptions order = InvokeOptions.latest(orderId);
 
 		UUID pending = this.conductor.invoke("order.sync", new Update("pending"), order);
 
 		UUID paid = this.conductor.invoke("order.sync", new Update("paid"), order);
 		// "paid" takes the place of "pending", or runs after it if that has started
+		// end::latest[]
 		assertThat(paid).isEqualTo(pending);
 		assertThat(database.payload(Objects.requireNonNull(paid))).contains("paid");
 	}
@@ -102,6 +105,42 @@ class ConductorDocsIntegrationTests {
 		assertThat(database.jdbc()
 			.queryForObject("select run_at from workhorse.job_run where job_id = ?", OffsetDateTime.class, index)
 			.toInstant()).isEqualTo(Instant.parse("2026-06-01T12:01:00Z"));
+	}
+
+	@Test
+	void batchCreatesOneJobForEachKey() {
+		List<String> productIds = List.of("tea", "coffee", "tea");
+		// tag::all[]
+		List<InvokeRequest> requests = productIds.stream()
+			.map((id) -> new InvokeRequest("product.index", id, InvokeOptions.latest(id)))
+			.toList();
+
+		List<InvokeResult> results = this.conductor.invokeAll(requests);
+		// results.get(i) is the answer to requests.get(i)
+		// end::all[]
+		assertThat(results).extracting(InvokeResult::outcome)
+			.containsExactly(InvokeOutcome.CREATED, InvokeOutcome.CREATED, InvokeOutcome.UPDATED);
+		assertThat(results.stream().map(InvokeResult::jobId).distinct()).hasSize(2);
+	}
+
+	@Test
+	void dailySlotWithoutAKeyIsSharedAndEndsAtMidnightUtc() {
+		InvokeOptions daily = InvokeOptions.debounce(Duration.ofDays(1));
+		UUID digest = this.conductor.invoke("digest.send", "acme", daily);
+		assertThat(this.conductor.invoke("digest.send", "globex", daily)).isEqualTo(digest);
+		assertThat(database.payload(Objects.requireNonNull(digest))).contains("globex");
+		assertThat(database.jobs().find(digest).orElseThrow().runAt()).isEqualTo("2026-06-02T00:00:00Z");
+	}
+
+	@Test
+	void namingTheQueueOfTheTypeMakesAnotherKey() {
+		UUID unnamed = this.conductor.invoke(new Mail(7), InvokeOptions.latest("7"));
+		assertThat(this.conductor.invoke(new Mail(7), InvokeOptions.latest("7").queue("mail"))).isNotEqualTo(unnamed);
+	}
+
+	@JobType(value = "mail.send", queue = "mail")
+	record Mail(long id) {
+
 	}
 
 	record Update(String status) {

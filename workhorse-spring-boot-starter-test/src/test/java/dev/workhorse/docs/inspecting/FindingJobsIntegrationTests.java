@@ -68,6 +68,21 @@ class FindingJobsIntegrationTests {
 	}
 
 	@Test
+	void textAlsoFindsAWordOfATag() {
+		schedule();
+		assertThat(this.jobs.search(JobSearch.all().matching("7"), null, 100).hits()).hasSize(1);
+		assertThat(this.jobs.list(JobFilter.all().tagged("7"), null, 100).items()).isEmpty();
+	}
+
+	@Test
+	void keyIsFoundAfterItsJobHasEnded() {
+		UUID id = this.queue.enqueue("label.print", 4711, EnqueueOptions.idempotencyKey("order-4711"));
+		this.tester.ignoringFailures().advance(Duration.ofMinutes(5));
+		assertThat(this.jobs.findKeys("default", "order-4711")).hasSize(1);
+		assertThat(this.jobs.find(id).orElseThrow().state()).isEqualTo(JobState.SUCCEEDED);
+	}
+
+	@Test
 	void listContinuesAfterAnEmptyPage() {
 		UUID id = schedule();
 		this.tester.advance(Duration.ofSeconds(1));

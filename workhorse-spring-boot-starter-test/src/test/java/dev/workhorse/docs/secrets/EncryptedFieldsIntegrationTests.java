@@ -16,6 +16,7 @@ import com.google.crypto.tink.aead.PredefinedAeadParameters;
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
+import dev.workhorse.conductor.Conductor;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobFilter;
@@ -233,6 +234,27 @@ class EncryptedFieldsIntegrationTests {
 		this.tester.ignoringFailures().runDue();
 		assertThat(storedRows()).contains("No account " + IBAN, "Checking ***, which is " + IBAN, "plain tag",
 				"plain key");
+	}
+
+	@Test
+	void secretInAnUntypedMapArrivesAsCiphertext() {
+		UUID id = this.queue.enqueue("payout.untyped", Map.of("iban", new Secret(IBAN)));
+		this.tester.runDue();
+		assertThat(this.payouts.transfers).containsEntry(id, encrypted(IBAN));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void matchOnASecretMissesAcrossARotation(boolean rotate, @Autowired Conductor conductor)
+			throws GeneralSecurityException {
+		UUID byId = this.queue.enqueue("payout.await", PAYOUT.id());
+		UUID bySecret = this.queue.enqueue("account.await", PAYOUT.iban());
+		this.tester.runDue();
+		deploy((rotate) ? keysets.withNewPrimary() : keysets.original());
+		conductor.emit("booked", PAYOUT);
+		this.tester.runDue();
+		assertThat(job(byId).state()).isEqualTo(JobState.SUCCEEDED);
+		assertThat(job(bySecret).state()).isEqualTo((rotate) ? JobState.WAITING : JobState.SUCCEEDED);
 	}
 
 	@Test

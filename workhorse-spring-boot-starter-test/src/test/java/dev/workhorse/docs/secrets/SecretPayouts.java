@@ -7,6 +7,7 @@ import java.util.UUID;
 
 import dev.workhorse.JobKey;
 import dev.workhorse.JobType;
+import dev.workhorse.handler.EventMatch;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.PermanentFailureException;
@@ -41,6 +42,21 @@ class SecretPayouts {
 	void check(Secret iban, JobContext job) {
 		job.log("Checking " + iban + ", which is " + iban.value());
 		throw new PermanentFailureException("No account " + iban.value());
+	}
+
+	@JobHandler("payout.untyped")
+	void sendUntyped(Map<String, Object> payout, JobContext job) {
+		transfer(job.jobId(), (String) payout.get("iban"));
+	}
+
+	@JobHandler("payout.await")
+	void awaitBooking(long id, JobContext job) {
+		job.awaitEvent("by id", EventMatch.of("booked").where("/id", id), Payout.class, Duration.ofDays(1));
+	}
+
+	@JobHandler("account.await")
+	void awaitAccount(Secret iban, JobContext job) {
+		job.awaitEvent("by secret", EventMatch.of("booked").where("/iban", iban), Payout.class, Duration.ofDays(1));
 	}
 
 	private void transfer(UUID idempotencyKey, String iban) {
