@@ -87,6 +87,7 @@ class PublishScriptTests {
 		}
 		this.checkout.writeScript("mvnw", MAVEN);
 		this.checkout.writeScript(".ci/releasing/company-repository", "[ -z \"${COMPANY_FAILS:-}\" ]");
+		this.checkout.writeScript(".ci/build-site", "mkdir -p target/site; [ -z \"${DEAD_LINK:-}\" ]");
 		this.checkout.writeScript("bin/sleep", "");
 		this.checkout.write(".gitignore", "target/\n");
 		this.checkout.write(".gitconfig", "[user]\nname = Owner\nemail = owner@acme.invalid\n");
@@ -253,6 +254,16 @@ class PublishScriptTests {
 	void refusesTheBuildOfUncommittedWork() throws Exception {
 		this.checkout.write("Draft.java", "");
 		this.checkout.succeed(".ci/release");
+		assertRefused("has not been checked");
+	}
+
+	@Test
+	void refusesAReleaseWhoseSiteHasADeadLink() throws Exception {
+		this.checkout.succeed(".ci/release");
+		assertThat(this.checkout.file("target/site")).exists();
+		this.checkout.environment.put("DEAD_LINK", "true");
+		this.checkout.fail(".ci/release");
+		assertThat(this.checkout.file("target/site")).doesNotExist();
 		assertRefused("has not been checked");
 	}
 
