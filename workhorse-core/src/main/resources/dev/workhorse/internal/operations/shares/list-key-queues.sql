@@ -62,8 +62,7 @@ select
     (
       select type
       from workhorse.job_run
-      -- With a constant, PostgreSQL would simplify the comparison, and might no longer match it to the index.
-      where job_run.queue = listed.queue and state = 'ready' and (concurrency_key is null) = (select true)
+      where job_run.queue = listed.queue and state = 'ready' and (concurrency_key is null) is true
       order by -priority, run_at, job_id
       limit :max_jobs / (select count(*) from listed)
     )
