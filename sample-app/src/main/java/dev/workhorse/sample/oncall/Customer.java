@@ -3,7 +3,7 @@ package dev.workhorse.sample.oncall;
 /**
  * A customer of the shop.
  *
- * @param id identifies her in tags
+ * @param id identifies her in tags and concurrency keys
  * @param email personal data, which erasing her jobs removes from them
  */
 record Customer(String id, String email) {

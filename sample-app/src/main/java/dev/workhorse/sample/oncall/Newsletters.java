@@ -1,10 +1,12 @@
 package dev.workhorse.sample.oncall;
 
+import dev.workhorse.ConcurrencyKey;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.JobType;
 import dev.workhorse.Queue;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.stereotype.Component;
 
@@ -26,7 +28,8 @@ class Newsletters {
 	}
 
 	void sendTo(Customer customer) {
-		this.queue.enqueue(new Newsletter(customer.email()), EnqueueOptions.defaults().tags(customer.tag()));
+		this.queue.enqueue(new Newsletter(customer.id(), customer.email()),
+				EnqueueOptions.defaults().tags(customer.tag()));
 	}
 
 	@JobHandler(retryPolicy = "fixed:PT5S")
@@ -38,10 +41,11 @@ class Newsletters {
 	/**
 	 * A newsletter to send.
 	 *
+	 * @param customer the reader's id, if she is a customer
 	 * @param to the address
 	 */
 	@JobType(value = "newsletter.send", queue = "mail")
-	record Newsletter(String to) {
+	record Newsletter(@ConcurrencyKey @Nullable String customer, String to) {
 
 	}
 

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.UUID;
 
+import dev.workhorse.ConcurrencyKey;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Idempotency;
 import dev.workhorse.JobType;
@@ -32,7 +33,7 @@ class Refunds {
 	UUID request(Customer customer, String orderId, BigDecimal amount, String complaint) {
 		// the key must outlast the wait for the review
 		Idempotency once = Idempotency.key(orderId + "/refund").ttl(Duration.ofDays(7));
-		return this.queue.enqueue(new Refund(orderId, amount, complaint, customer.email()),
+		return this.queue.enqueue(new Refund(customer.id(), orderId, amount, complaint, customer.email()),
 				EnqueueOptions.idempotency(once).tags(customer.tag()));
 	}
 
@@ -53,13 +54,15 @@ class Refunds {
 	/**
 	 * A customer's request for a refund.
 	 *
+	 * @param customer her id, which the jobs of earlier releases lack
 	 * @param orderId the order
 	 * @param amount how much she wants back
 	 * @param complaint why
 	 * @param email her address
 	 */
 	@JobType("refund.decide")
-	record Refund(String orderId, BigDecimal amount, String complaint, String email) {
+	record Refund(@ConcurrencyKey @Nullable String customer, String orderId, BigDecimal amount, String complaint,
+			String email) {
 
 	}
 

@@ -2,9 +2,13 @@ package dev.workhorse.sample.oncall;
 
 import java.time.Duration;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import dev.workhorse.ConcurrencyKey;
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.JobType;
 import dev.workhorse.Queue;
 import dev.workhorse.handler.JobHandler;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.stereotype.Component;
 
@@ -23,13 +27,30 @@ class Reminders {
 	}
 
 	void sendTo(Customer customer, Duration delay) {
-		this.queue.enqueue("reminder.send", customer.email(),
-				EnqueueOptions.defaults().concurrencyKey(customer.id()).tags(customer.tag()).delay(delay));
+		this.queue.enqueue(new Reminder(customer.id(), customer.email()),
+				EnqueueOptions.defaults().tags(customer.tag()).delay(delay));
 	}
 
-	@JobHandler("reminder.send")
-	String send(String to) {
-		return "Reminded " + to;
+	@JobHandler
+	String send(Reminder reminder) {
+		return "Reminded " + reminder.to();
+	}
+
+	/**
+	 * A reminder to send.
+	 *
+	 * @param customer her id, which the jobs of earlier releases lack
+	 * @param to her address
+	 */
+	@JobType("reminder.send")
+	record Reminder(@ConcurrencyKey @Nullable String customer, String to) {
+
+		// Jobs outlive a deployment, and earlier releases stored only the address.
+		@JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+		static Reminder ofAddress(String to) {
+			return new Reminder(null, to);
+		}
+
 	}
 
 }

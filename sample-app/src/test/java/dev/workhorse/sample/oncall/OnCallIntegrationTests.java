@@ -5,11 +5,14 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import dev.workhorse.Queue;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.JobSummary;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.PartPause;
+import dev.workhorse.operations.QueuePart;
 import dev.workhorse.operations.QueuePause;
 import dev.workhorse.test.JobTester;
 import dev.workhorse.testsupport.Kind;
@@ -130,6 +133,23 @@ class OnCallIntegrationTests {
 		actOnReminders("resume", "keyOf", alan);
 		this.tester.runDue();
 		assertThat(states("reminder.send")).hasSize(12).containsOnly(JobState.SUCCEEDED);
+	}
+
+	@Test
+	void pausesOfACustomerHoldHerNewsletterRefundAndReminder() {
+		for (String queue : List.of("default", "mail")) {
+			this.jobs.partPauses().pause(QueuePart.ofKey(queue, "grace"), OPERATOR);
+		}
+		List.of("outage", "approval", "pause").forEach(this::stage);
+		this.tester.ignoringFailures().advance(Duration.ofMinutes(2));
+		assertThat(this.jobs.partPauses().list()).extracting(PartPause::waitingJobs).containsExactly(2L, 1L);
+	}
+
+	@Test
+	void reminderOfAnEarlierReleaseIsSent(@Autowired Queue queue) {
+		UUID reminder = queue.enqueue("reminder.send", "ada@example.com");
+		this.tester.runDue();
+		assertThat(this.jobs.find(reminder).orElseThrow().result()).isEqualTo("\"Reminded ada@example.com\"");
 	}
 
 	private void actOnReminders(String action, String member, Object value) {
