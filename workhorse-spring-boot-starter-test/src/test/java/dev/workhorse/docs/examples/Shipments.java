@@ -4,7 +4,7 @@ import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-import dev.workhorse.EnqueueOptions;
+import dev.workhorse.ConcurrencyKey;
 import dev.workhorse.JobType;
 import dev.workhorse.Queue;
 import dev.workhorse.handler.JobContext;
@@ -35,7 +35,7 @@ class Shipments {
 		String update = "update shipment set status = ?, version = ? where id = ? and version < ?";
 		// a repeat changes nothing and publishes nothing, however late it comes
 		if (this.jdbc.update(update, status, version, id, version) == 1) {
-			this.queue.enqueue(new ShipmentChanged(id, status), EnqueueOptions.defaults().concurrencyKey(id));
+			this.queue.enqueue(new ShipmentChanged(id, status));
 		}
 	}
 
@@ -47,7 +47,7 @@ class Shipments {
 	}
 
 	@JobType(value = "shipment.publish", queue = "outbox")
-	record ShipmentChanged(String id, String status) {
+	record ShipmentChanged(@ConcurrencyKey String id, String status) {
 	}
 	// end::outbox[]
 

@@ -24,11 +24,11 @@ class Orders {
 
 	@PutMapping("/orders/{id}")
 	@Transactional
-	void place(@PathVariable long id, @RequestParam String email) {
-		String insert = "insert into shop_order (id, email) values (?, ?) on conflict do nothing";
+	void place(@PathVariable long id, @RequestParam String customer, @RequestParam String email) {
+		String insert = "insert into shop_order (id, customer, email) values (?, ?, ?) on conflict do nothing";
 		// a repeat inserts nothing and enqueues nothing, however late it comes
-		if (this.jdbc.update(insert, id, email) == 1) {
-			this.queue.enqueue(new SendMail(id, "confirmation"));
+		if (this.jdbc.update(insert, id, customer, email) == 1) {
+			this.queue.enqueue(new SendMail(customer, id, "confirmation"));
 		}
 	}
 

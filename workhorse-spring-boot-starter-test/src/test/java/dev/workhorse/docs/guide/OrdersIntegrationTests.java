@@ -5,8 +5,10 @@ import java.util.UUID;
 
 import dev.workhorse.docs.guide.PaymentWebhook.Payment;
 import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.QueuePart;
 import dev.workhorse.test.AutoConfigureWorkhorse;
 import dev.workhorse.test.CrashTest;
 import dev.workhorse.test.JobTester;
@@ -57,16 +59,16 @@ class OrdersIntegrationTests {
 
 	@CrashTest
 	void orderIsConfirmedOnce() {
-		this.orders.place(1001, "ada@example.com");
+		this.orders.place(1001, "c-7", "ada@example.com");
 		this.jobs.advance(Duration.ofDays(30));
-		this.orders.place(1001, "ada@example.com");
+		this.orders.place(1001, "c-7", "ada@example.com");
 		assertThat(this.jobs.runDue()).isZero();
 		assertThat(this.mails.sent.values()).containsExactly("confirmation to ada@example.com");
 	}
 
 	@CrashTest
 	void unpaidOrderIsRemindedOnce() {
-		this.orders.place(1001, "ada@example.com");
+		this.orders.place(1001, "c-7", "ada@example.com");
 		this.jobs.advance(Duration.ofDays(4));
 		this.jobs.runNext("orders.remind");
 		this.jobs.runNext("orders.remind");
@@ -75,7 +77,7 @@ class OrdersIntegrationTests {
 
 	@Test
 	void mailIsGivenUpAfterItsLastAttempt() {
-		this.orders.place(1001, "bob@down.example");
+		this.orders.place(1001, "c-8", "bob@down.example");
 		this.jobs.ignoringFailures().advance(Duration.ofHours(5));
 		assertThat(this.jobs).hasFailed(SendMail.class).withError(IllegalStateException.class);
 	}
@@ -98,7 +100,8 @@ class OrdersIntegrationTests {
 
 	@Test
 	void everyAttemptSendsTheSameIdForAboutFourHours() {
-		assertThat(MockMvcTester.from(this.context).put().uri("/orders/2?email=bob@down.example")).hasStatusOk();
+		assertThat(MockMvcTester.from(this.context).put().uri("/orders/2?customer=c-8&email=bob@down.example"))
+			.hasStatusOk();
 		assertThat(this.jobs.ignoringFailures().advance(Duration.ofHours(4))).isEqualTo(9);
 		assertThat(this.jobs.ignoringFailures().advance(Duration.ofHours(1))).isOne();
 		then(this.client).should(times(10)).send("order-2-confirmation", "bob@down.example", "confirmation");
@@ -107,14 +110,14 @@ class OrdersIntegrationTests {
 	@Test
 	void invalidAddressIsNotRetried() {
 		willAnswer(AdditionalAnswers.answerVoid(new MailClient()::send)).given(this.client).send(any(), any(), any());
-		this.orders.place(3, "nobody");
+		this.orders.place(3, "c-9", "nobody");
 		assertThat(this.jobs.ignoringFailures().advance(Duration.ofDays(1))).isOne();
 		assertThat(this.jobs).hasFailed(SendMail.class).withError(PermanentFailureException.class);
 	}
 
 	@Test
 	void redeliveryGetsTheFirstJobAndOtherValuesAreRefused() throws Exception {
-		this.orders.place(1, "ada@example.com");
+		this.orders.place(1, "c-7", "ada@example.com");
 		String first = pay(1250).getResponse().getContentAsString();
 		this.jobs.advance(Duration.ofDays(6));
 		assertThat(pay(1250)).hasStatusOk().bodyText().isEqualTo(first);
@@ -125,19 +128,19 @@ class OrdersIntegrationTests {
 
 	@CrashTest
 	void redeliveryAfterTheKeyHasExpiredBooksNothing() {
-		this.orders.place(1, "ada@example.com");
-		UUID first = this.webhook.receive(new Payment("pay_81", 1, 1250));
+		this.orders.place(1, "c-7", "ada@example.com");
+		UUID first = this.webhook.receive(new Payment("pay_81", "c-7", 1, 1250));
 		this.jobs.advance(Duration.ofDays(8));
-		assertThat(this.webhook.receive(new Payment("pay_81", 1, 1250))).isNotEqualTo(first);
+		assertThat(this.webhook.receive(new Payment("pay_81", "c-7", 1, 1250))).isNotEqualTo(first);
 		assertThat(this.jobs.runDue()).isOne();
 		assertThat(paid()).isEqualTo(1250);
 	}
 
 	@Test
 	void bookingThatFailsBetweenItsWritesIsMadeOnceByItsRetry() {
-		this.orders.place(1, "ada@example.com");
+		this.orders.place(1, "c-7", "ada@example.com");
 		this.jdbc.execute("alter table shop_order add constraint unpaid check (paid = 0)");
-		UUID booking = this.webhook.receive(new Payment("pay_81", 1, 1250));
+		UUID booking = this.webhook.receive(new Payment("pay_81", "c-7", 1, 1250));
 		this.jobs.ignoringFailures().runDue();
 		assertThat(this.operations.find(booking).orElseThrow().state()).isEqualTo(JobState.SCHEDULED);
 		this.jdbc.execute("alter table shop_order drop constraint unpaid");
@@ -147,21 +150,33 @@ class OrdersIntegrationTests {
 
 	@Test
 	void paymentThatOvertakesItsOrderIsBookedLater() {
-		this.webhook.receive(new Payment("pay_81", 1, 1250));
+		this.webhook.receive(new Payment("pay_81", "c-7", 1, 1250));
 		this.jobs.ignoringFailures().runDue();
-		this.orders.place(1, "ada@example.com");
+		this.orders.place(1, "c-7", "ada@example.com");
 		this.jobs.advance(Duration.ofMinutes(1));
 		assertThat(paid()).isEqualTo(1250);
 	}
 
 	@Test
 	void neitherNewNorPaidOrdersAreReminded() {
-		this.orders.place(1, "ada@example.com");
+		this.orders.place(1, "c-7", "ada@example.com");
 		this.jobs.advance(Duration.ofDays(2));
 		assertThat(this.jobs.runNext("orders.remind")).isOne();
-		this.webhook.receive(new Payment("pay_81", 1, 1250));
+		this.webhook.receive(new Payment("pay_81", "c-7", 1, 1250));
 		this.jobs.advance(Duration.ofDays(2));
 		assertThat(this.jobs.runNext("orders.remind")).isOne();
+	}
+
+	@Test
+	void pauseOfACustomerHoldsHerMailsAndPayments() {
+		this.operations.partPauses().pause(QueuePart.ofKey("default", "c-7"), new Audit("grace", "test"));
+		this.orders.place(1, "c-7", "ada@example.com");
+		this.orders.place(2, "c-8", "bob@example.com");
+		assertThat(pay(1250)).hasStatusOk();
+		this.jobs.advance(Duration.ofDays(4));
+		this.jobs.runNext("orders.remind");
+		assertThat(this.mails.sent).containsOnlyKeys("order-2-confirmation", "order-2-reminder");
+		assertThat(paid()).isZero();
 	}
 
 	private MvcTestResult pay(long cents) {
@@ -169,7 +184,8 @@ class OrdersIntegrationTests {
 			.post()
 			.uri("/payments")
 			.contentType(MediaType.APPLICATION_JSON)
-			.content("{\"paymentId\": \"pay_81\", \"orderId\": 1, \"cents\": %d}".formatted(cents))
+			.content("{\"paymentId\": \"pay_81\", \"customer\": \"c-7\", \"orderId\": 1, \"cents\": %d}"
+				.formatted(cents))
 			.exchange();
 	}
 

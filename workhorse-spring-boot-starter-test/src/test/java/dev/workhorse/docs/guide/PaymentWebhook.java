@@ -2,6 +2,7 @@ package dev.workhorse.docs.guide;
 
 import java.util.UUID;
 
+import dev.workhorse.ConcurrencyKey;
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.JobKey;
 import dev.workhorse.JobType;
@@ -35,7 +36,7 @@ class PaymentWebhook {
 	}
 
 	@JobType(value = "payment.book", ttl = "7d")
-	record Payment(@JobKey String paymentId, long orderId, long cents) {
+	record Payment(@JobKey String paymentId, @ConcurrencyKey String customer, long orderId, long cents) {
 	}
 
 }

@@ -1,9 +1,10 @@
 package dev.workhorse.docs.guide;
 
+import dev.workhorse.ConcurrencyKey;
 import dev.workhorse.JobType;
 
 // tag::payload[]
 @JobType("order.mail")
-record SendMail(long orderId, String template) {
+record SendMail(@ConcurrencyKey String customer, long orderId, String template) {
 }
 // end::payload[]

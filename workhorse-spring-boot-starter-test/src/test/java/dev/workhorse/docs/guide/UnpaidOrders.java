@@ -2,6 +2,7 @@ package dev.workhorse.docs.guide;
 
 import java.sql.Timestamp;
 import java.time.Duration;
+import java.util.Map;
 
 import dev.workhorse.Queue;
 import dev.workhorse.handler.JobHandler;
@@ -31,9 +32,9 @@ class UnpaidOrders {
 		String mark = """
 				update shop_order set reminded = true
 				where paid = 0 and not reminded and placed_at < ?
-				returning id""";
-		for (long id : this.jdbc.queryForList(mark, Long.class, overdue)) {
-			this.queue.enqueue(new SendMail(id, "reminder"));
+				returning customer, id""";
+		for (Map<String, Object> order : this.jdbc.queryForList(mark, overdue)) {
+			this.queue.enqueue(new SendMail((String) order.get("customer"), (long) order.get("id"), "reminder"));
 		}
 	}
 
