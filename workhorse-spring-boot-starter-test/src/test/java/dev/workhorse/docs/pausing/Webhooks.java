@@ -1,46 +1,43 @@
 package dev.workhorse.docs.pausing;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
+import dev.workhorse.ConcurrencyKey;
+import dev.workhorse.JobType;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueuePart;
 
-import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Delivers webhooks to customers, of whom one may be suspended or overloaded.
+ * Delivers webhooks to customers, of whom one may be under maintenance or overloaded.
  */
 @Component
 class Webhooks {
 
 	private final Endpoints endpoints = new Endpoints();
 
-	private final JdbcTemplate jdbc;
-
 	private final Jobs jobs;
 
-	Webhooks(JdbcTemplate jdbc, Jobs jobs) {
-		this.jdbc = jdbc;
+	Webhooks(Jobs jobs) {
 		this.jobs = jobs;
 	}
 
-	// tag::suspend[]
-	@Transactional
-	void suspend(String customer, Audit audit) {
-		this.jdbc.update("update customer set suspended = true where name = ?", customer);
-		this.jobs.partPauses().pause(QueuePart.ofKey("webhooks", customer), audit);
+	// tag::pause[]
+	void pauseForMaintenance(String customer, Instant until, Audit audit) {
+		this.jobs.partPauses().pause(QueuePart.ofKey("webhooks", customer), until, audit);
 	}
-	// end::suspend[]
+
+	// end::pause[]
 
 	// tag::handler[]
-	@JobHandler("webhook.deliver")
+	@JobHandler
 	void deliver(Webhook webhook) {
 		int status = this.endpoints.post(webhook);
 		if (status == 429 || status == 503) {
@@ -56,8 +53,11 @@ class Webhooks {
 		return this.endpoints;
 	}
 
-	record Webhook(String customer, int number) {
+	// tag::pause[]
+	@JobType(value = "webhook.deliver", queue = "webhooks")
+	record Webhook(@ConcurrencyKey String customer, int number) {
 	}
+	// end::pause[]
 
 	/**
 	 * Refuses the webhooks of the customer that the test has named.
