@@ -7,6 +7,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 import dev.workhorse.handler.ChildOptions;
+import dev.workhorse.internal.worker.poll.EventDispatcher;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.DeadLetterFilter;
@@ -17,6 +18,8 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -105,6 +108,27 @@ class StaleStatisticsGrowthIntegrationTests extends AbstractGrowthTests {
 		finally {
 			sql("set enable_seqscan = off; set enable_bitmapscan = off; set plan_cache_mode = force_generic_plan");
 		}
+	}
+
+	// An analyze sees no events while the transaction that emits them is open.
+	@ParameterizedTest
+	@NullSource
+	@ValueSource(strings = "acme")
+	void dispatchReadsNoBacklogOfEventsThatWasAnalyzedEmpty(String key) {
+		String seed = """
+				insert into workhorse.event (id, name, payload, emitted_at, concurrency_key)
+				select gen_random_uuid(), 'paid', to_jsonb(n), clock_timestamp(), ? from generate_series(1, ?) as n""";
+		assertFlat("blocks of a dispatch", 1_000, (size) -> {
+			start((payload, job) -> payload);
+			sql(seed, key, 100);
+			sql("delete from workhorse.event");
+			sql("analyze workhorse.event");
+			sql(seed, key, size);
+			this.loops.step(EventDispatcher.class);
+			long blocks = blocks(() -> this.loops.step(EventDispatcher.class));
+			assertThat(count("event where dispatched_at is not null")).isEqualTo(40);
+			return blocks;
+		});
 	}
 
 	private void seedFailedAndScheduledJobs(int each) {
