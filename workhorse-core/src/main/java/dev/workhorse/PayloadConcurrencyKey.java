@@ -15,7 +15,19 @@ final class PayloadConcurrencyKey {
 	private final @Nullable KeyPart part;
 
 	PayloadConcurrencyKey(Class<?> type, Set<Class<?>> supertypes) {
-		KeyMembers members = new KeyMembers(ConcurrencyKey.class, type, supertypes);
+		this.part = findPart(type, supertypes);
+	}
+
+	private static @Nullable KeyPart findPart(Class<?> type, Set<Class<?>> supertypes) {
+		KeyMembers members;
+		try {
+			members = new KeyMembers(ConcurrencyKey.class, type, supertypes);
+		}
+		catch (IllegalStateException | NoClassDefFoundError ex) {
+			// Reflection lists no members if one of them names a missing class. A handler
+			// can still emit such a payload, if it has its own serializer.
+			return null;
+		}
 		List<KeyPart> parts = members.parts();
 		List<String> names = Stream
 			.concat(parts.stream().map((each) -> each.member().getName()), members.ignoredMethods().stream())
@@ -24,7 +36,7 @@ final class PayloadConcurrencyKey {
 			throw new InvalidRequestException("@ConcurrencyKey of " + type.getName(),
 					"on one member (to combine values, annotate only a method that joins them)", "on " + names);
 		}
-		this.part = (!parts.isEmpty()) ? parts.get(0) : null;
+		return (!parts.isEmpty()) ? parts.get(0) : null;
 	}
 
 	boolean isDeclared() {

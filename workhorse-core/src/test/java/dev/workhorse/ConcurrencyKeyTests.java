@@ -7,8 +7,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.core.OverridingClassLoader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -49,6 +51,35 @@ class ConcurrencyKeyTests {
 	void mistakeIsNamedWithItsClass(Object payload, String message) {
 		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> PayloadType.concurrencyKey(payload))
 			.withMessageContainingAll("@ConcurrencyKey", payload.getClass().getName(), message);
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { WithOptionalMember.class, WithOptionalInterfaceMethod.class })
+	void classThatNamesAMissingOneHasNoKey(Class<?> type) throws ClassNotFoundException {
+		ClassLoader withoutPlan = new OverridingClassLoader(type.getClassLoader()) {
+			@Override
+			protected Class<?> loadClassForOverriding(String name) throws ClassNotFoundException {
+				if (name.equals(Plan.class.getName())) {
+					throw new ClassNotFoundException(name);
+				}
+				return super.loadClassForOverriding(name);
+			}
+		};
+		assertThat(PayloadType.declaresConcurrencyKey(withoutPlan.loadClass(type.getName()))).isFalse();
+	}
+
+	record WithOptionalMember(Plan plan) {
+	}
+
+	interface WithOptionalFactory {
+
+		static Plan plan() {
+			return Plan.FREE;
+		}
+
+	}
+
+	record WithOptionalInterfaceMethod() implements WithOptionalFactory {
 	}
 
 	record Text(@ConcurrencyKey String customer) {
