@@ -79,7 +79,7 @@ class DeploymentRecipesIntegrationTests {
 
 	@Test
 	void listedSettingsAreEnoughToGoLive() throws Exception {
-		Recipe recipe = Recipe.of("README.md", "Go live");
+		Recipe recipe = Recipe.of("README.md", "Go live: the production checklist");
 		String settings = recipe.block("properties");
 		this.shop.configure(this.database.jdbcUrl(), settings, "spring.main.sources=dev.workhorse.docs.PageSecurity",
 				"spring.security.user.password=secret", "spring.security.user.roles=OPS");
