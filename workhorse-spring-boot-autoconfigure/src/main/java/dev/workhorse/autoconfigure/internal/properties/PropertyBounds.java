@@ -41,6 +41,8 @@ public final class PropertyBounds {
 				(properties) -> properties.worker().pollInterval());
 		mapFieldToProperty("maxPostponement", "workhorse.worker.max-postponement",
 				(properties) -> properties.worker().maxPostponement());
+		mapFieldToProperty("worker.executionTimeout", "workhorse.worker.execution-timeout",
+				(properties) -> properties.worker().executionTimeout());
 		mapFieldToProperty("queue", "workhorse.worker.queues", (properties) -> properties.worker().queues().keySet());
 		mapFieldToProperty("retention.succeeded", "workhorse.retention.succeeded",
 				(properties) -> properties.retention().succeeded());

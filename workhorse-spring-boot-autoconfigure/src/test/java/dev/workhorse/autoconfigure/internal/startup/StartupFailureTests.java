@@ -71,6 +71,8 @@ class StartupFailureTests {
 			workhorse.payload.max-size | 17MB | 1 to 16,777,216 bytes
 			workhorse.worker.lease | 10ms | PT0.1S to PT1H
 			workhorse.worker.poll-interval | 2m | PT0.001S to PT1M
+			workhorse.worker.execution-timeout | 0s | 1 ms to 365 days
+			workhorse.worker.execution-timeout | 366d | 1 ms to 365 days
 			workhorse.worker.connections | 101 | 0 or 2 to 100
 			workhorse.worker.shutdown-grace | -1s | 0 seconds or more
 			""")
