@@ -7,6 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
+import javax.sql.DataSource;
+
 import dev.workhorse.ConcurrencyKey;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.HandlerDefinition;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -50,20 +53,24 @@ class KeyedDispatchIntegrationTests {
 
 	private final Workhorse node = this.nodes.start((builder) -> subscribe(builder).manual());
 
-	@Test
-	void nodeWaitsAtTheFirstEventWithAKeyAndGoesOnWithoutAPoll() {
+	// Depending on its statistics, PostgreSQL locks the events as it reads them, or only
+	// after it has sorted them.
+	@ParameterizedTest
+	@CsvSource({ "enable_sort, 51", "enable_indexscan, 52" })
+	void nodeWaitsAtTheFirstEventWithAKeyAndGoesOnWithoutAPoll(String disabledPlan, int unlocked) {
+		Workhorse dispatcher = startWithout(disabledPlan);
 		emit(null, 0);
 		IntStream.rangeClosed(1, 50).forEach((number) -> emit("acme", number));
 		emit(null, 51);
 		String[] released = new String[1];
 		CompletableFuture<Void> dispatch = database.transaction().execute((status) -> {
 			database.jdbc().execute(LOCK);
-			CompletableFuture<Void> waiting = dispatchElsewhere(this.node);
+			CompletableFuture<Void> waiting = dispatchElsewhere(dispatcher);
 			database.awaitLockWaiters(1);
 			assertThat(database.jdbc()
 				.queryForList("select id from workhorse.event where dispatched_at is null for update skip locked"))
 				.as("events that the waiting node has not reached")
-				.hasSize(51);
+				.hasSize(unlocked);
 			released[0] = database.jdbc().queryForObject("select cast(workhorse.clock() as text)", String.class);
 			return waiting;
 		});
@@ -113,6 +120,12 @@ class KeyedDispatchIntegrationTests {
 		});
 		Polling.await("all jobs").until(() -> this.ran.size() >= numbers.size() && database.count("job_run") == 0);
 		assertThat(this.ran).isEqualTo(numbers);
+	}
+
+	private Workhorse startWithout(String plan) {
+		DataSource pool = database.database()
+			.newDataSource((config) -> config.setConnectionInitSql("set jit = off; set " + plan + " = off"));
+		return this.nodes.start(pool, (builder) -> subscribe(builder).manual());
 	}
 
 	private WorkhorseBuilder subscribe(WorkhorseBuilder builder) {
