@@ -56,7 +56,7 @@ public final class EventDispatcher extends Loop {
 		MapSqlParameterSource values = new MapSqlParameterSource("max_events", MAX_EVENTS_PER_STATEMENT)
 			.addValue("max_subscribers", MAX_SUBSCRIBERS_PER_DISPATCH);
 		return this.jdbc.queryOne(DISPATCH_EVENTS, values, (row, index) -> {
-			Duration dueFor = Duration.ofMillis(Math.max(0, row.getLong("due_for_ms")));
+			Duration dueFor = Duration.ofMillis(row.getLong("due_for_ms"));
 			ScanHint hint = ScanHint.ofNewJobs(Duration.ZERO).agedBy(dueFor);
 			SqlValues.texts(row, "queues").forEach((queue) -> this.wakeUps.jobsReadyForAllNodes(queue, hint));
 			if (row.getBoolean("awaited")) {
