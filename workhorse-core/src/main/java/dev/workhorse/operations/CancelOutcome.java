@@ -16,7 +16,10 @@ public enum CancelOutcome implements Labeled {
 	/** The job had already ended. */
 	ALREADY_FINISHED,
 
-	/** There is no such job, or retention has removed it. */
+	/**
+	 * There is no such job, or retention has removed it. For a key, it has no unfinished
+	 * job.
+	 */
 	NOT_FOUND
 
 }

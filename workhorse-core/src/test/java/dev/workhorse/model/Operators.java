@@ -1,7 +1,11 @@
 package dev.workhorse.model;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 
+import dev.workhorse.conductor.Conductor;
+import dev.workhorse.conductor.InvokeRequest;
 import dev.workhorse.operations.CancelOutcome;
 import dev.workhorse.operations.Jobs;
 
@@ -12,6 +16,9 @@ final class Operators {
 		return List.of(
 				Move.sometimes(3,
 						(draw) -> new Cancel(draw.job((job) -> job.isLive() || draw.oneIn(10)), draw.oneIn(3))),
+				Move.sometimes(3,
+						(draw) -> new CancelByKey(
+								draw.job((job) -> job.request != null && job.request.mode().dedupes()))),
 				Move.sometimes(3, (draw) -> new RunNow(draw.job((job) -> job.state == Job.State.PENDING))),
 				Move.sometimes(2, (draw) -> new ReleaseKey(draw.job((job) -> job.request != null))),
 				Move.sometimes(1, (draw) -> new Purge(draw.queue())),
@@ -53,6 +60,34 @@ final class Operators {
 				Violation.expect(cancel(world, job), outcome, "outcome of cancel", job);
 				world.reached("cancel " + outcome);
 			};
+		}
+
+	}
+
+	/** Finds and cancels by the key that a job was requested with. */
+	record CancelByKey(String job) implements Step.Call {
+
+		@Override
+		public Runnable send(World world) {
+			Request request = world.job(this.job).request;
+			Step.assume(request != null && request.mode().dedupes());
+			InvokeRequest invoke = request.forConductor();
+			Conductor conductor = world.api().conductor();
+			Optional<UUID> found = conductor.findUnfinished(invoke.task(), invoke.options());
+			CancelOutcome outcome = conductor.cancel(invoke.task(), invoke.options(), World.AUDIT);
+			return () -> {
+				Optional<Job> holder = Optional.ofNullable(world.keys.holder(request)).filter(Job::isLive);
+				Violation.expect(holder.map((job) -> job.id), found, "unfinished job of a key", request);
+				Violation.expect(holder.map((job) -> cancelWithEarlierJob(world, job)).orElse(CancelOutcome.NOT_FOUND),
+						outcome, "outcome of a cancel by key", request);
+				world.reached("cancel by key " + outcome);
+			};
+		}
+
+		private static CancelOutcome cancelWithEarlierJob(World world, Job holder) {
+			Job earlier = (holder.isBehind()) ? holder.after : null;
+			CancelOutcome outcome = cancel(world, holder);
+			return (earlier != null) ? cancel(world, earlier) : outcome;
 		}
 
 	}

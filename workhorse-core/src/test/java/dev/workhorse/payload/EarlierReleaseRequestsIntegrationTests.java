@@ -197,6 +197,20 @@ class EarlierReleaseRequestsIntegrationTests {
 	}
 
 	@Test
+	void unfinishedJobIsFoundByItsKeyInUtc() {
+		UUID stored = this.conductor.invoke("remind", 1, InvokeOptions.latest("2032-01-01T09:00Z"));
+		asEarlierRelease();
+		List<UUID> found = new ArrayList<>();
+		run(OffsetDateTime.parse("2032-01-01T10:00+01:00"),
+				HandlerDefinition.of(this.type, OffsetDateTime.class, (received, job) -> {
+					this.conductor.findUnfinished("remind", InvokeOptions.latest(received.toString()))
+						.ifPresent(found::add);
+					return null;
+				}));
+		assertThat(found).containsExactly(stored);
+	}
+
+	@Test
 	void timeFromAReplayedCheckpointCountsAsReceived() {
 		OffsetDateTime time = OffsetDateTime.parse("2028-01-01T23:30:01.5-05:00");
 		List<UUID> stored = passOn(time.withOffsetSameInstant(ZoneOffset.UTC));

@@ -28,6 +28,8 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.JobStoreException;
+import dev.workhorse.conductor.Conductor;
+import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.Subscription;
 import dev.workhorse.internal.maintenance.Review;
@@ -387,6 +389,19 @@ class SeveralStoresIntegrationTests {
 		assertThat(first.jobs().find(enqueue(node, "a"))).isPresent();
 		enqueue(node, "c");
 		awaitRuns("job in a", "job in c");
+	}
+
+	@Test
+	void cancelByKeyStaysInItsStore() {
+		Workhorse node = start(this.tenants.builder());
+		Conductor conductor = node.conductor();
+		InvokeOptions key = InvokeOptions.latest("7");
+		List<String> stores = List.of("a", "b", "c");
+		stores.forEach((store) -> node.inStore(store, () -> conductor.invoke("remind", 7, key)));
+		node.inStore("c", () -> conductor.cancel("remind", key, new Audit("ada", "Called off")));
+		assertThat(stores)
+			.filteredOn((store) -> node.inStore(store, () -> conductor.findUnfinished("remind", key)).isPresent())
+			.containsExactly("a", "b");
 	}
 
 	@Test

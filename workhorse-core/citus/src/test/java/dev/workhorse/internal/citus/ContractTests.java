@@ -14,6 +14,7 @@ import org.junit.platform.suite.api.Suite;
 		"dev.workhorse.conductor.LatestContractIntegrationTests", "dev.workhorse.FollowUpContractIntegrationTests",
 		"dev.workhorse.DebounceIntegrationTests", "dev.workhorse.ThrottleIntegrationTests",
 		"dev.workhorse.WhileUnfinishedIntegrationTests", "dev.workhorse.conductor.SlotsIntegrationTests",
+		"dev.workhorse.conductor.CancelByKeyIntegrationTests",
 		"dev.workhorse.internal.worker.claim.StoredOrderIntegrationTests",
 		"dev.workhorse.internal.event.KeyedEventsIntegrationTests",
 		"dev.workhorse.internal.link.DependenciesIntegrationTests",

@@ -1,0 +1,20 @@
+package dev.workhorse.internal.accept;
+
+import java.util.Optional;
+import java.util.UUID;
+
+import dev.workhorse.internal.key.KeyDigest;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.CancelOutcome;
+
+/**
+ * Reaches the unfinished jobs of a dedupe key. There are at most two: the job that holds
+ * the key, and a started job that it waits for.
+ */
+public interface KeyedJobs {
+
+	Optional<UUID> findNewest(KeyDigest key);
+
+	CancelOutcome cancel(KeyDigest key, Audit audit);
+
+}
