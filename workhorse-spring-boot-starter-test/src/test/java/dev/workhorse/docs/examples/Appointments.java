@@ -2,53 +2,68 @@ package dev.workhorse.docs.examples;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.UUID;
 
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.docs.examples.Outside.Mails;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.operations.Audit;
 
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
+
+// tag::move[]
+@Service
 class Appointments {
 
-	private final Map<Long, Instant> starts = new HashMap<>();
+	private static final String REMIND = "appointment.remind";
 
 	private final Conductor conductor;
 
-	private final Outside outside;
+	private final JdbcTemplate jdbc;
 
-	Appointments(Conductor conductor, Outside outside) {
+	private final Mails mails;
+
+	Appointments(Conductor conductor, JdbcTemplate jdbc, Mails mails) {
 		this.conductor = conductor;
-		this.outside = outside;
+		this.jdbc = jdbc;
+		this.mails = mails;
 	}
 
-	UUID move(long appointmentId, Instant start) {
-		this.starts.put(appointmentId, start);
-		return remind(appointmentId);
+	@Transactional
+	void updateReminder(long id) {
+		Appointment appointment = lock(id);
+		if (appointment.calledOff()) {
+			this.conductor.cancel(REMIND, key(id), new Audit("calendar", "Called off"));
+		}
+		else {
+			Instant dayBefore = appointment.startsAt().minus(Duration.ofDays(1));
+			this.conductor.invoke(REMIND, appointment, key(id).runAt(dayBefore));
+		}
 	}
 
-	// tag::move[]
-	UUID remind(long appointmentId) {
-		// read from your table, so that a late repeat cannot restore an earlier time
-		InvokeOptions dayBefore = InvokeOptions.latest("appointment-" + appointmentId)
-			.runAt(startOf(appointmentId).minus(Duration.ofDays(1)));
-		return this.conductor.invoke("appointment.remind", appointmentId, dayBefore);
+	boolean hasReminder(long id) {
+		return this.conductor.findUnfinished(REMIND, key(id)).isPresent();
 	}
 
-	@JobHandler("appointment.remind")
-	void send(long appointmentId) {
-		// the mail's id changes only if the appointment moves
-		mailOnce(appointmentId + "@" + startOf(appointmentId));
-	}
-	// end::move[]
-
-	private Instant startOf(long appointmentId) {
-		return this.starts.get(appointmentId);
+	@JobHandler(REMIND)
+	void remind(Appointment appointment) {
+		// the provider drops a mail whose id it has seen
+		this.mails.send(appointment.id() + "@" + appointment.startsAt(), "See you tomorrow");
 	}
 
-	private void mailOnce(String id) {
-		this.outside.call(id, "remind " + id);
+	private static InvokeOptions.Schedulable key(long id) {
+		return InvokeOptions.latest("appointment-" + id);
+	}
+
+	private Appointment lock(long id) {
+		return this.jdbc.queryForObject("select starts_at, called_off from appointment where id = ? for update",
+				(row, index) -> new Appointment(id, row.getTimestamp(1).toInstant(), row.getBoolean(2)), id);
+	}
+
+	record Appointment(long id, Instant startsAt, boolean calledOff) {
 	}
 
 }
+// end::move[]

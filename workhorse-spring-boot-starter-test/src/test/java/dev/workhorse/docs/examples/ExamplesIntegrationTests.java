@@ -1,6 +1,7 @@
 package dev.workhorse.docs.examples;
 
 import java.math.BigDecimal;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.YearMonth;
@@ -43,7 +44,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 		Reports.class, Shipments.class, Reminders.class, Reminders.Invoices.class, OrderEvents.Checkout.class,
 		OrderEvents.Receipts.class, OrderEvents.Stock.class, OrderPayments.PaymentService.class,
 		OrderPayments.Receipts.class, OrderPayments.Labels.class, Appointments.class, Sales.class, ParcelBookings.class,
-		PriceImport.class })
+		PriceImport.class, CaseTasks.class })
 @Tag(Kind.DOCS)
 class ExamplesIntegrationTests {
 
@@ -187,14 +188,45 @@ class ExamplesIntegrationTests {
 	@CrashTest
 	void reminderMovesWithItsAppointmentAndGoesOutOnce(@Autowired Appointments appointments) {
 		Instant start = this.jobs.now().plus(Duration.ofDays(5));
-		UUID reminder = appointments.move(7, start.minus(Duration.ofDays(2)));
-		assertThat(appointments.move(7, start.plus(Duration.ofDays(10)))).isEqualTo(reminder);
-		assertThat(appointments.move(7, start)).isEqualTo(reminder);
+		createAppointment();
+		for (int days : List.of(-2, 10, 0)) {
+			this.jdbc.update("update appointment set starts_at = ?", Timestamp.from(start.plus(Duration.ofDays(days))));
+			appointments.updateReminder(7);
+		}
 		assertThat(this.jobs.advance(Duration.ofDays(4).minusSeconds(1))).isZero();
+		assertThat(appointments.hasReminder(7)).isTrue();
 		assertThat(this.jobs.advance(Duration.ofSeconds(1))).isOne();
-		appointments.remind(7);
+		assertThat(appointments.hasReminder(7)).isFalse();
+		appointments.updateReminder(7);
 		assertThat(this.jobs.runDue()).as("the job of the late repeat").isOne();
-		assertThat(this.outside.calls()).containsExactly("remind 7@" + start);
+		assertThat(this.outside.calls()).containsExactly("See you tomorrow");
+	}
+
+	@Test
+	void reminderStaysCancelledUntilItsAppointmentIsBack(@Autowired Appointments appointments) {
+		createAppointment();
+		appointments.updateReminder(7);
+		this.jdbc.update("update appointment set called_off = true");
+		appointments.updateReminder(7);
+		appointments.updateReminder(7);
+		assertThat(appointments.hasReminder(7)).isFalse();
+		assertThat(this.jobs.advance(Duration.ofDays(30))).isZero();
+		this.jdbc.update("update appointment set called_off = false");
+		appointments.updateReminder(7);
+		assertThat(this.jobs.runDue()).isOne();
+	}
+
+	private void createAppointment() {
+		this.jdbc.execute("create temporary table appointment (id bigint, starts_at timestamptz, called_off boolean)");
+		this.jdbc.update("insert into appointment values (7, ?, false)",
+				Timestamp.from(this.jobs.now().plus(Duration.ofDays(5))));
+	}
+
+	@Test
+	void tasksThatAreRegisteredInCodeRun() {
+		this.queue.enqueue("letter", "4711");
+		this.jobs.runDue();
+		assertThat(this.outside.calls()).containsExactly("letter 4711", "sms 4711");
 	}
 
 	@CrashTest
