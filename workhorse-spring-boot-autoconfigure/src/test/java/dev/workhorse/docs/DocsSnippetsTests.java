@@ -37,7 +37,12 @@ class DocsSnippetsTests {
 	@ParameterizedTest
 	@MethodSource("pages")
 	void codeInAPageIsARegionOfACompiledSource(String page) {
-		assertThat(Snippets.ofBuild().problems(Book.read(Book.root().resolve(page)))).isEmpty();
+		String text = Book.read(Book.root().resolve(page));
+		// This script builds an application with the Gradle snippets of its pages.
+		if (Book.read(Book.root().resolve(".ci/releasing/gradle-snippets")).contains(page)) {
+			text = text.replaceAll("```(groovy|kts)", "```text");
+		}
+		assertThat(Snippets.ofBuild().problems(text)).isEmpty();
 	}
 
 	@Test

@@ -52,7 +52,7 @@ final class Snippets {
 		List<String> problems = new ArrayList<>();
 		List<String> lines = page.lines().toList();
 		for (int i = 0; i < lines.size(); i++) {
-			if (lines.get(i).strip().matches("```(java|kotlin|groovy)\\b.*")) {
+			if (lines.get(i).strip().matches("```(java|kotlin|groovy|kts)\\b.*")) {
 				int end = i + 1;
 				while (end < lines.size() && !lines.get(end).strip().equals("```")) {
 					end++;

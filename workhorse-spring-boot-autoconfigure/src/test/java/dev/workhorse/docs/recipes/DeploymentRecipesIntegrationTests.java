@@ -182,7 +182,7 @@ class DeploymentRecipesIntegrationTests {
 		// in place of the page's first command, which needs a Maven project
 		ShopJar.writeLibrary(Queue.class, this.directory.resolve("target/workhorse/workhorse-core.jar"));
 		Files.createDirectories(this.directory.resolve("src/main/resources/db/migration"));
-		this.shop.run(Recipe.of("flyway.md", "1. Write the migration").block("bash").split("\n", 2)[1]);
+		this.shop.run(Recipe.of("flyway.md", "1. Write the migration").blocks("bash").get(0).split("\n", 2)[1]);
 		this.shop.configure(this.database.jdbcUrl(),
 				Recipe.of("flyway.md", "2. Let Workhorse check the schema only").block("properties"));
 		try (ChildJvm node = this.shop.startNode()) {

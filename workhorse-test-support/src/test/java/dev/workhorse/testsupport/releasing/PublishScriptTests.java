@@ -87,6 +87,7 @@ class PublishScriptTests {
 		}
 		this.checkout.writeScript("mvnw", MAVEN);
 		this.checkout.writeScript(".ci/releasing/company-repository", "[ -z \"${COMPANY_FAILS:-}\" ]");
+		this.checkout.writeScript(".ci/releasing/gradle-snippets", "[ -z \"${GRADLE_FAILS:-}\" ]");
 		this.checkout.writeScript(".ci/build-site", "mkdir -p target/site; [ -z \"${DEAD_LINK:-}\" ]");
 		this.checkout.writeScript("bin/sleep", "");
 		this.checkout.write(".gitignore", "target/\n");
@@ -267,10 +268,11 @@ class PublishScriptTests {
 		assertRefused("has not been checked");
 	}
 
-	@Test
-	void refusesAReleaseWhoseLastCheckHasFailed() throws Exception {
+	@ParameterizedTest
+	@ValueSource(strings = { "COMPANY_FAILS", "GRADLE_FAILS" })
+	void refusesAReleaseWhoseLastCheckHasFailed(String failure) throws Exception {
 		this.checkout.succeed(".ci/release");
-		this.checkout.environment.put("COMPANY_FAILS", "true");
+		this.checkout.environment.put(failure, "true");
 		this.checkout.fail(".ci/release");
 		assertRefused("has not been checked");
 	}
