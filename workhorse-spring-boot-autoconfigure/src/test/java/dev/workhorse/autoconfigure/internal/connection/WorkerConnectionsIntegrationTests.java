@@ -154,7 +154,12 @@ class WorkerConnectionsIntegrationTests {
 		}); WorkerConnections connections = WorkerConnections.of(application, worker(true, 2))) {
 			HikariDataSource pool = (HikariDataSource) connections.dataSource();
 			JdbcTemplate worker = new JdbcTemplate(pool);
-			assertThat(worker.queryForObject("select current_user", String.class)).isEqualTo("before");
+			// Fill the pool, because an eviction misses a connection that is still
+			// opening.
+			try (Connection first = pool.getConnection()) {
+				assertThat(first.getMetaData().getUserName()).isEqualTo("before");
+				assertThat(worker.queryForObject("select current_user", String.class)).isEqualTo("before");
+			}
 			application.getHikariConfigMXBean().setUsername("after");
 			admin.execute("alter role before nologin");
 			pool.getHikariPoolMXBean().softEvictConnections();
