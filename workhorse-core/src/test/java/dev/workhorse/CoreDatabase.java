@@ -19,9 +19,11 @@ import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.DatabaseClock;
 import dev.workhorse.testsupport.DatabaseVariant;
 import dev.workhorse.testsupport.Polling;
+import dev.workhorse.testsupport.StatementCounter;
 import dev.workhorse.testsupport.TestDatabase;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -34,7 +36,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * each test its clock goes back to where it started; after the class it is checked and
  * passed on to the next class.
  */
-public final class CoreDatabase implements BeforeEachCallback, AfterAllCallback, AutoCloseable {
+public final class CoreDatabase implements BeforeEachCallback, AfterEachCallback, AfterAllCallback, AutoCloseable {
 
 	/** A new codec costs more than most tests. */
 	public static final PayloadCodec CODEC = new Jackson2PayloadCodec();
@@ -48,6 +50,10 @@ public final class CoreDatabase implements BeforeEachCallback, AfterAllCallback,
 	private final AtomicInteger names = new AtomicInteger();
 
 	private @Nullable DatabaseClock clock;
+
+	private boolean inTest;
+
+	private boolean countsInEveryTest;
 
 	private CoreDatabase(TestDatabase database, @Nullable Instant start) {
 		this.database = database;
@@ -125,11 +131,18 @@ public final class CoreDatabase implements BeforeEachCallback, AfterAllCallback,
 	}
 
 	/**
-	 * Stop the clock for the rest of a test that counts the statements of a request. On a
-	 * busy machine, an insert can take so long that it seems to have waited for its key,
-	 * which costs another statement.
+	 * Count the statements on this database's pool, and stop its clock. On a busy
+	 * machine, an insert can take so long that it seems to have waited for its key, which
+	 * costs another statement. A counter in a field stops the clock for every test of its
+	 * class.
 	 */
-	public void freezeClock() {
+	public StatementCounter countStatements() {
+		this.countsInEveryTest |= !this.inTest;
+		stopClock();
+		return StatementCounter.on(dataSource());
+	}
+
+	private void stopClock() {
 		clock().freezeAt(clock().now());
 	}
 
@@ -241,6 +254,15 @@ public final class CoreDatabase implements BeforeEachCallback, AfterAllCallback,
 		else if (this.clock != null) {
 			this.clock.reset();
 		}
+		if (this.countsInEveryTest) {
+			stopClock();
+		}
+		this.inTest = true;
+	}
+
+	@Override
+	public void afterEach(ExtensionContext context) {
+		this.inTest = false;
 	}
 
 	@Override

@@ -47,7 +47,7 @@ class EnqueueAllIntegrationTests {
 
 	@Test
 	void emptyBatchTouchesNothing() {
-		StatementCounter counter = StatementCounter.on(database.dataSource());
+		StatementCounter counter = database.countStatements();
 		Queue counted = Workhorse.builder(counter.dataSource()).build().queue();
 		assertThat(counted.enqueueAll(List.of())).isEmpty();
 		assertThat(counter.statements()).isZero();
@@ -72,8 +72,7 @@ class EnqueueAllIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 10, 1_000 })
 	void numberOfStatementsDoesNotGrowWithTheBatch(int size) {
-		database.freezeClock();
-		StatementCounter counter = StatementCounter.on(database.dataSource());
+		StatementCounter counter = database.countStatements();
 		Queue counted = Workhorse.builder(counter.dataSource()).build().queue();
 		// the first key of a node asks for the secret
 		counted.enqueue("type", 1, EnqueueOptions.idempotencyKey("first of " + size));

@@ -38,7 +38,7 @@ class PayloadBoundsIntegrationTests {
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.create();
 
-	private static final StatementCounter counter = StatementCounter.on(database.dataSource());
+	private static final StatementCounter counter = database.countStatements();
 
 	private static final Queue queue = Workhorse.builder(counter.dataSource()).build().queue();
 

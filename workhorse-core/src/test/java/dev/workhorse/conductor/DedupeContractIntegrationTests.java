@@ -345,7 +345,7 @@ class DedupeContractIntegrationTests {
 
 	@Test
 	void batchTakesTheSameNumberOfStatementsHoweverLongItIs() {
-		StatementCounter counter = StatementCounter.on(database.dataSource());
+		StatementCounter counter = database.countStatements();
 		Conductor counted = Workhorse.builder(counter.dataSource()).build().conductor();
 		counted.invokeAll(batch(2, "warm"));
 		counter.reset();

@@ -150,7 +150,7 @@ class WhileUnfinishedOperationsIntegrationTests {
 		database.clock().advance(Duration.ofHours(1));
 		assertThat(maintain().keys()).isOne();
 		assertThat(database.snapshot(first)).isEqualTo(before);
-		StatementCounter counter = StatementCounter.on(database.dataSource());
+		StatementCounter counter = database.countStatements();
 		new Maintenance(counter.dataSource(), "workhorse", RetentionSettings.DEFAULTS).run();
 		assertThat(counter.sql()).isNotEmpty().noneMatch((sql) -> sql.contains("key_expires_at as at"));
 	}

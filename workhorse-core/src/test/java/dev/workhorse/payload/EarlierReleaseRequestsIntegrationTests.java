@@ -105,8 +105,7 @@ class EarlierReleaseRequestsIntegrationTests {
 
 	@Test
 	void newDatabaseNeverLooksForOlderForms() {
-		fresh.freezeClock();
-		StatementCounter counter = StatementCounter.on(fresh.dataSource());
+		StatementCounter counter = fresh.countStatements();
 		Queue queue = Workhorse.builder(counter.dataSource()).build().queue();
 		queue.enqueue(this.type, new Order(1));
 		long before = counter.statements();

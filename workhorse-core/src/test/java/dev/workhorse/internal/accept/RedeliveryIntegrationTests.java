@@ -25,7 +25,7 @@ class RedeliveryIntegrationTests {
 	@Test
 	void looksFirstDuringRedeliveriesAndStopsAfterThem() {
 		List<UUID> originals = enqueue(database.queue(), 0, 20);
-		StatementCounter counter = StatementCounter.on(database.dataSource());
+		StatementCounter counter = database.countStatements();
 		Queue otherNode = Workhorse.builder(counter.dataSource()).build().queue();
 		enqueue(otherNode, 0, 10);
 		counter.reset();

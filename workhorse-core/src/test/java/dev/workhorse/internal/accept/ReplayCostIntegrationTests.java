@@ -37,7 +37,7 @@ class ReplayCostIntegrationTests {
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.unused();
 
-	private static final StatementCounter counter = StatementCounter.on(database.dataSource());
+	private static final StatementCounter counter = database.countStatements();
 
 	private static final Queue queue = Workhorse.builder(counter.dataSource()).build().queue();
 
@@ -51,7 +51,6 @@ class ReplayCostIntegrationTests {
 
 	@Test
 	void newKeyTakesOneStatementAndNoTransactionOfItsOwn() {
-		database.freezeClock();
 		queue.enqueue("type", 1, this.options);
 		assertThat(counter.sql()).singleElement().asString().contains("insert into workhorse.job");
 		assertThat(counter.commits()).isZero();
@@ -77,7 +76,6 @@ class ReplayCostIntegrationTests {
 
 	@Test
 	void joinedRequestIsNeitherCommittedNorRolledBack() {
-		database.freezeClock();
 		new TransactionTemplate(new DataSourceTransactionManager(counter.dataSource()))
 			.executeWithoutResult((status) -> {
 				counter.reset();

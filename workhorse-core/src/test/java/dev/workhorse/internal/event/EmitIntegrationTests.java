@@ -96,7 +96,7 @@ class EmitIntegrationTests {
 
 	@Test
 	void takesOneStatementAndARepeatWritesNothing() {
-		StatementCounter counter = StatementCounter.on(database.dataSource());
+		StatementCounter counter = database.countStatements();
 		PostgresEvents counting = Emitters.on(counter.dataSource());
 		emit(counting);
 		assertThat(counter.statements()).isOne();
@@ -227,7 +227,7 @@ class EmitIntegrationTests {
 	@Test
 	void refusedInsideAReadOnlyTransactionBeforeAnySql() {
 		// seen elsewhere: valtimo-platform/valtimo-backend-libraries#1364
-		StatementCounter counter = StatementCounter.on(database.dataSource());
+		StatementCounter counter = database.countStatements();
 		PostgresEvents counting = Emitters.on(counter.dataSource());
 		TransactionTemplate readOnly = new TransactionTemplate(new DataSourceTransactionManager(counter.dataSource()));
 		readOnly.setReadOnly(true);
@@ -239,7 +239,7 @@ class EmitIntegrationTests {
 
 	@Test
 	void badInputIsRefusedBeforeAnySql() {
-		StatementCounter counter = StatementCounter.on(database.dataSource());
+		StatementCounter counter = database.countStatements();
 		PostgresEvents counting = Emitters.on(counter.dataSource());
 		assertRefused("event", () -> counting.emit(" ", 1, EmitOptions.defaults()));
 		assertRefused("event", () -> counting.emit("ü".repeat(129), 1, EmitOptions.defaults()));

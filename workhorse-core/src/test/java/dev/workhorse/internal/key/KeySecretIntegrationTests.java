@@ -120,7 +120,7 @@ class KeySecretIntegrationTests {
 
 	@Test
 	void batchInsideATransactionAsksForTheSecretOnce() {
-		StatementCounter counter = StatementCounter.on(this.database.dataSource());
+		StatementCounter counter = this.database.countStatements();
 		Queue queue = Workhorse.builder(counter.dataSource()).build().queue();
 		List<EnqueueRequest> requests = IntStream.range(0, 1_000)
 			.mapToObj((i) -> new EnqueueRequest("type", i, EnqueueOptions.idempotencyKey("key " + i)))

@@ -111,7 +111,7 @@ class LinkCostIntegrationTests extends AbstractLinkTests {
 			last = enqueue("link", NOW.after(last));
 		}
 		runDue();
-		StatementCounter counter = StatementCounter.on(database.dataSource());
+		StatementCounter counter = database.countStatements();
 		Workhorse worker = builder().workerDataSource(counter.dataSource()).lease(Duration.ofHours(1)).build();
 		worker.start();
 		try {

@@ -180,7 +180,7 @@ class CallerTransactionIntegrationTests {
 	@Test
 	void readOnlyTransactionIsRefusedBeforeAnySql() {
 		// seen elsewhere: valtimo-platform/valtimo-backend-libraries#1364
-		StatementCounter counter = StatementCounter.on(database.dataSource());
+		StatementCounter counter = database.countStatements();
 		Queue counted = Workhorse.builder(counter.dataSource()).build().queue();
 		TransactionTemplate readOnly = new TransactionTemplate(new DataSourceTransactionManager(counter.dataSource()));
 		readOnly.setReadOnly(true);

@@ -216,8 +216,7 @@ class TransactionSafetyIntegrationTests {
 
 	@Test
 	void requestAndBatchWithoutKeysTakeOneStatementEach() {
-		database.freezeClock();
-		StatementCounter counter = StatementCounter.on(database.dataSource());
+		StatementCounter counter = database.countStatements();
 		Queue queue = Workhorse.builder(counter.dataSource()).build().queue();
 		new TransactionTemplate(reporting(counter.dataSource())).executeWithoutResult((status) -> {
 			queue.enqueue(this.name, 1);
