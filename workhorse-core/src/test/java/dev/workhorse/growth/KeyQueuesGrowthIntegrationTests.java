@@ -5,8 +5,6 @@ import java.util.List;
 import dev.workhorse.internal.operations.reports.StoreReports;
 import dev.workhorse.internal.operations.shares.KeyQueues;
 import dev.workhorse.internal.operations.shares.KeyQueues.KeyQueue;
-import dev.workhorse.internal.operations.shares.SpellingWarnings;
-import dev.workhorse.operations.QueuePart;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,12 +30,8 @@ class KeyQueuesGrowthIntegrationTests extends AbstractGrowthTests {
 			}
 			sql("reset enable_seqscan; reset enable_bitmapscan; reset plan_cache_mode");
 			KeyQueues queues = StoreReports.of(this.node).keyQueues();
-			return blocks(() -> {
-				assertThat(queues.list().items()).containsExactly(new KeyQueue("default", List.of("keyless")),
-						new KeyQueue("rare", List.of()));
-				assertThat(warnings(queues, "acme")).isEmpty();
-				assertThat(warnings(queues, "amce")).hasSize(1);
-			});
+			return blocks(() -> assertThat(queues.list().items())
+				.containsExactly(new KeyQueue("default", List.of("keyless")), new KeyQueue("rare", List.of())));
 		});
 	}
 
@@ -52,11 +46,6 @@ class KeyQueuesGrowthIntegrationTests extends AbstractGrowthTests {
 				insert into workhorse.job_run (job_id, queue, type, concurrency_key, priority, run_at, state, attempt, fence)
 				select id, queue, type, concurrency_key, 0, created_at, 'ready', 0, 0 from workhorse.job""");
 		sql("vacuum workhorse.job");
-	}
-
-	private static List<String> warnings(KeyQueues queues, String key) {
-		QueuePart part = QueuePart.ofKey("default", key);
-		return queues.recheckSpelling(part, true, List.of(SpellingWarnings.keyUnusedInQueue(part)));
 	}
 
 }

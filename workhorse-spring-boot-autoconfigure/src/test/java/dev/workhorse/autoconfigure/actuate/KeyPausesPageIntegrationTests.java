@@ -138,6 +138,35 @@ class KeyPausesPageIntegrationTests {
 	}
 
 	@Test
+	void typeThatNoQueueHasGetsOneWarning() throws Exception {
+		run("mail", "acme");
+		page.open("queue/default").click("Pause a type or key…");
+		this.browser.fill("Job type", "snyc");
+		this.browser.fill("Concurrency key", "acme");
+		page.confirm("Pause");
+		assertThat(this.browser.awaitText("type 'snyc' in these queues")).containsOnlyOnce("spelling");
+	}
+
+	@Test
+	void secondPauseNamesTheFirstOnce() throws Exception {
+		pauseAcmeIn("bulk", "default", "mail");
+		page.open("job/" + send("sync", "mail", "acme")).click("Pause key…");
+		page.confirm("Pause");
+		assertThat(this.browser.awaitText("The pause by bob stands")).containsOnlyOnce("One resume ends both");
+		page.inspect("second-pause");
+	}
+
+	@Test
+	void shorterPauseWarnsOnce() throws Exception {
+		pauseAcmeIn("bulk", "default", "mail");
+		page.open("job/" + send("sync", "mail", "acme")).click("Pause key…");
+		this.browser.focus("Until");
+		this.browser.run("document.activeElement.value = '2099-01-01T12:00'");
+		page.confirm("Pause");
+		assertThat(this.browser.awaitText("The jobs are paused")).containsOnlyOnce("replaces a longer pause");
+	}
+
+	@Test
 	void typeWithoutAKeyIsPausedOnlyInTheQueueOfTheForm() throws Exception {
 		page.open("queue/bulk").click("Pause a type or key…");
 		this.browser.fill("Job type", "sync");

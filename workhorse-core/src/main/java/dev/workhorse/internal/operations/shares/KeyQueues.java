@@ -1,14 +1,11 @@
 package dev.workhorse.internal.operations.shares;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.Excerpt;
-import dev.workhorse.operations.QueuePart;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
@@ -19,8 +16,6 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 public final class KeyQueues {
 
 	private static final SqlStatement LIST_KEY_QUEUES = SqlStatement.load(KeyQueues.class, "list-key-queues.sql");
-
-	private static final SqlStatement CHECK_SPELLING = SqlStatement.load(KeyQueues.class, "check-spelling.sql");
 
 	/** As many as operators can have pauses of keys. */
 	private static final int MAX_QUEUES = 1_000;
@@ -45,46 +40,12 @@ public final class KeyQueues {
 	}
 
 	/**
-	 * Return the warnings of a pause, with its spelling judged by all queues instead of
-	 * its own.
-	 * @param keyIsTyped whether a person entered the key; a job's key cannot be misspelt
-	 */
-	public List<String> recheckSpelling(QueuePart part, boolean keyIsTyped, List<String> warningsOfQueue) {
-		List<String> warnings = new ArrayList<>(warningsOfQueue);
-		boolean unhandledHere = warnings.remove(SpellingWarnings.unhandledInQueue(part));
-		boolean unusedHere = warnings.remove(SpellingWarnings.keyUnusedInQueue(part));
-		if (unhandledHere || unusedHere) {
-			Usage usage = usageOf(part);
-			if (part.type() != null && !usage.isHandled()) {
-				warnings.add(SpellingWarnings.unhandledInAllQueues(part.type()));
-			}
-			if (unusedHere && keyIsTyped && !usage.keyHasJobs()) {
-				warnings.add(SpellingWarnings.keyUnusedInAllQueues());
-			}
-		}
-		return warnings;
-	}
-
-	private Usage usageOf(QueuePart part) {
-		MapSqlParameterSource values = new MapSqlParameterSource("max_queues", MAX_QUEUES)
-			.addValue("type", Objects.requireNonNullElse(part.type(), ""))
-			.addValue("key", Objects.requireNonNullElse(part.concurrencyKey(), ""));
-		return this.transaction
-			.queryMany(CHECK_SPELLING, values,
-					(row, index) -> new Usage(row.getBoolean("handled"), row.getBoolean("key_has_jobs")))
-			.get(0);
-	}
-
-	/**
 	 * A queue in which to pause a key.
 	 *
 	 * @param queue its name
 	 * @param typesWithoutKey the types of the sampled jobs that no such pause would stop
 	 */
 	public record KeyQueue(String queue, List<String> typesWithoutKey) {
-	}
-
-	private record Usage(boolean isHandled, boolean keyHasJobs) {
 	}
 
 }

@@ -4,7 +4,25 @@
 -- Indexes: job_run_order_idx, job_pk, job_run_scheduled_idx, job_run_running_idx, job_run_ready_idx,
 -- recurring_job_next_idx; it scans worker and subscription, which are small.
 with recursive keyed (queue, row_no) as (
-  \ir keyed-queues.part.sql
+  -- The queues in which a job with a concurrency key waits. This reads one entry of job_run_order_idx for each.
+  (
+    select queue, 1
+    from workhorse.job_run
+    where octet_length(concurrency_key) > 0 and state <> 'running'
+    order by queue
+    limit 1
+  )
+  union all
+  select next.queue, keyed.row_no + 1
+  from keyed
+  cross join lateral (
+    select queue
+    from workhorse.job_run
+    where octet_length(concurrency_key) > 0 and state <> 'running' and job_run.queue > keyed.queue
+    order by queue
+    limit 1
+  ) as next
+  where keyed.row_no < :max_queues
 ),
 sample as materialized (
   (
