@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import dev.workhorse.operations.DeclaredSubscription;
 import dev.workhorse.operations.UnhandledType;
 import dev.workhorse.operations.WorkerNode;
 
@@ -16,7 +17,10 @@ final class MissingHandlers {
 
 	private final List<WorkerNode> liveNodes;
 
-	MissingHandlers(List<WorkerNode> nodes) {
+	private final MissingSubscribers subscribers;
+
+	MissingHandlers(List<WorkerNode> nodes, List<DeclaredSubscription> subscriptions) {
+		this.subscribers = new MissingSubscribers(subscriptions);
 		this.liveNodes = nodes.stream().filter(WorkerNode::alive).toList();
 	}
 
@@ -32,8 +36,9 @@ final class MissingHandlers {
 		String type = unhandled.type();
 		List<WorkerNode> handling = nodesHandling(type);
 		if (handling.isEmpty()) {
-			return closestKnownName(type, this.liveNodes.stream().map(WorkerNode::types))
-				.map(NextStep.MISSPELT_TYPE::advice)
+			return this.subscribers.nextStep(type)
+				.or(() -> closestKnownName(type, this.liveNodes.stream().map(WorkerNode::types))
+					.map(NextStep.MISSPELT_TYPE::advice))
 				.orElse(NextStep.NO_HANDLER.advice());
 		}
 		String queue = unhandled.queue();

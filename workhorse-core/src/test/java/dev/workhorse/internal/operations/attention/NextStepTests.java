@@ -33,6 +33,8 @@ class NextStepTests {
 
 	private static final Path WITH_CULPRITS = IN_A_BROWSER.resolveSibling("CulpritsPageIntegrationTests.java");
 
+	private static final Path WITH_SUBSCRIBERS = IN_A_BROWSER.resolveSibling("SubscriptionsPageIntegrationTests.java");
+
 	private static final Path WITH_TIMEOUTS = WITH_RESTARTS.resolveSibling("SlowFailuresIntegrationTests.java");
 
 	private static final Path WITH_BACKLOGS = WITH_RESTARTS.resolveSibling("BacklogsIntegrationTests.java");
@@ -46,7 +48,7 @@ class NextStepTests {
 				+ Files.readString(HANGING_IN_A_BROWSER) + Files.readString(WITH_RESTARTS)
 				+ Files.readString(WITH_CRASHES) + Files.readString(WITH_EVENTS) + Files.readString(WITH_PAUSED_PARTS)
 				+ Files.readString(WITH_CULPRITS) + Files.readString(WITH_TIMEOUTS) + Files.readString(WITH_STORES)
-				+ Files.readString(WITH_BACKLOGS);
+				+ Files.readString(WITH_BACKLOGS) + Files.readString(WITH_SUBSCRIBERS);
 		assertThat(NextStep.values()).as("steps that no test follows")
 			.filteredOn((step) -> !Pattern.compile("(NextStep\\.|, )" + step.name() + "\\b").matcher(tests).find())
 			.isEmpty();

@@ -30,6 +30,7 @@ record AdviceDescriptor(String facts, String step, String more, @Nullable String
 			case SICK_NODE -> "look-at-node";
 			case SICK_NODE_GONE -> "run-again";
 			case LATE, LIMIT_REACHED, RATE_USED_UP -> "raise-limit";
+			case SUBSCRIBER_GONE -> "end-subscription";
 			default -> null;
 		};
 	}
