@@ -93,7 +93,8 @@ public final class Workhorse {
 		StoreSettings settings = new StoreSettings(configuration);
 		this.stores = (settings.stores != null) ? new DeclaredStores(settings.stores, settings)
 				: new SingleStore(settings);
-		this.nodeSetups = new NodeSetups(settings.warnings, () -> this.stores.current().listNodeSetups());
+		this.nodeSetups = new NodeSetups(settings.warnings, settings.listenerTypeByQueue,
+				() -> this.stores.current().listNodeSetups());
 		this.workerSettingsForHandlers = configuration.workerSettingsForHandlers();
 		this.handlers = configuration.directlyAddedHandlers();
 		this.allHandlers = configuration.allHandlers();

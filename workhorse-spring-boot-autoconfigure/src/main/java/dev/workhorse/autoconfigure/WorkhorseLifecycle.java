@@ -4,6 +4,7 @@ import java.time.Duration;
 
 import dev.workhorse.WorkhorseException;
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
+import dev.workhorse.internal.setup.NodeSetups;
 import dev.workhorse.runtime.Workhorse;
 
 import org.springframework.beans.factory.DisposableBean;
@@ -22,19 +23,24 @@ final class WorkhorseLifecycle implements SmartLifecycle, DisposableBean {
 
 	private final Duration shutdownGrace;
 
-	WorkhorseLifecycle(Workhorse workhorse, Duration shutdownGrace) {
+	private final HandlerSetupChecks checks;
+
+	WorkhorseLifecycle(Workhorse workhorse, Duration shutdownGrace, HandlerSetupChecks checks) {
 		this.workhorse = workhorse;
 		this.shutdownGrace = shutdownGrace;
+		this.checks = checks;
 	}
 
 	@Override
 	public void start() {
+		this.checks.addListenerQueuesTo(NodeSetups.of(this.workhorse));
 		try {
 			this.workhorse.start();
 		}
 		catch (WorkhorseException ex) {
 			throw StartupException.of(ex);
 		}
+		this.checks.warnOfUnregisteredBeans(this.workhorse);
 	}
 
 	// Stops synchronously on the calling thread, so

@@ -1,6 +1,8 @@
 package dev.workhorse.internal.setup;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -21,6 +23,8 @@ public final class NodeSetups {
 
 	private final SetupWarnings warnings;
 
+	private final Map<String, String> listenerTypeByQueue;
+
 	/**
 	 * Reads the settings and warnings that running nodes have stored in the database.
 	 */
@@ -28,8 +32,10 @@ public final class NodeSetups {
 
 	private volatile @Nullable String applicationVersion;
 
-	public NodeSetups(SetupWarnings warnings, Supplier<List<NodeSetup>> storedSetups) {
+	public NodeSetups(SetupWarnings warnings, Map<String, String> listenerTypeByQueue,
+			Supplier<List<NodeSetup>> storedSetups) {
 		this.warnings = warnings;
+		this.listenerTypeByQueue = listenerTypeByQueue;
 		this.storedSetups = storedSetups;
 	}
 
@@ -46,7 +52,7 @@ public final class NodeSetups {
 	 */
 	public static NodeSetups of(Object workhorse) {
 		return Objects.requireNonNullElseGet(accessor.apply(workhorse),
-				() -> new NodeSetups(new SetupWarnings(), List::of));
+				() -> new NodeSetups(new SetupWarnings(), new HashMap<>(), List::of));
 	}
 
 	/**
@@ -55,6 +61,14 @@ public final class NodeSetups {
 	 */
 	public void includeWarnings(SetupWarnings further) {
 		this.warnings.include(further);
+	}
+
+	/**
+	 * Have this node warn, from its next start, if no node works on the queue of a
+	 * durable listener.
+	 */
+	public void addListenerQueue(String queue, String type) {
+		this.listenerTypeByQueue.putIfAbsent(queue, type);
 	}
 
 	/**

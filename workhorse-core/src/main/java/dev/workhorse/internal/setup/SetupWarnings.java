@@ -1,6 +1,7 @@
 package dev.workhorse.internal.setup;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -107,6 +108,16 @@ public final class SetupWarnings {
 				shareWithAllNodes(new Entry(warning.label(), text));
 			}
 			LoggerFactory.getLogger(warning.loggerName()).warn(message.getMessage(), message.getThrowable());
+		}
+	}
+
+	/**
+	 * Withdraw the warnings of a kind, except those about the given subjects.
+	 */
+	public synchronized void retainOnly(SetupWarning warning, Collection<String> subjects) {
+		Map<String, String> known = this.textsByKindAndSubject.get(warning);
+		if (known != null) {
+			known.keySet().retainAll(subjects);
 		}
 	}
 
