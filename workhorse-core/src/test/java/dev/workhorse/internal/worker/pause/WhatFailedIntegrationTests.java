@@ -17,6 +17,8 @@ import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.internal.worker.Nodes;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.QueuePart;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
@@ -48,6 +50,8 @@ class WhatFailedIntegrationTests {
 
 	private static final Duration DAY = Duration.ofDays(1);
 
+	private static final Audit ADA = new Audit("ada", "the provider is down");
+
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.frozenAt(Instant.parse("2030-01-01T00:00:00Z"));
 
@@ -69,7 +73,7 @@ class WhatFailedIntegrationTests {
 		this.nodes.close();
 		Stream
 			.of("recurring_job", "job_failure", "failure_handler", "job_wait", "checkpoint", "job_run", "job_outcome",
-					"job_event", "job", "queue_control")
+					"job_event", "job", "queue_control", "part_pause")
 			.forEach((table) -> database.jdbc().execute("delete from workhorse." + table));
 	}
 
@@ -295,6 +299,39 @@ class WhatFailedIntegrationTests {
 		pass(6);
 		enqueue("good", 1, 1);
 		recover();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "type", "key", "both" })
+	void strictBreakerClosesOnceAnOperatorHasPausedWhatFailed(String part) {
+		openByJobsOfAcme();
+		database.jobs().partPauses().pause(switch (part) {
+			case "type" -> QueuePart.ofType(QUEUE, "work");
+			case "key" -> QueuePart.ofKey(QUEUE, "acme");
+			default -> QueuePart.ofTypeAndKey(QUEUE, "work", "acme");
+		}, ADA);
+		pass(4, () -> enqueue("good", 1, 1));
+		assertThat(database.jobs().pauses()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "source = 'handler'", "queue = 'other'", "type = 'other'", "concurrency_key = 'bob'" })
+	void strictBreakerStaysOpenBesideAnyOtherPause(String difference) {
+		openByJobsOfAcme();
+		database.jobs().partPauses().pause(QueuePart.ofType(QUEUE, "work"), ADA);
+		database.jdbc().update("update workhorse.part_pause set " + difference);
+		pass(4, () -> enqueue("good", 1, 1));
+		assertThat(ended("good", "succeeded")).isPositive();
+		assertThat(database.jobs().pauses()).hasSize(1);
+	}
+
+	private void openByJobsOfAcme() {
+		this.strict = true;
+		handle((payload, job) -> callProvider());
+		IntStream.range(0, THRESHOLD)
+			.forEach((i) -> database.queue().enqueue("work", i, EnqueueOptions.defaults().concurrencyKey("acme")));
+		pass(1);
+		assertThat(database.jobs().pauses()).hasSize(1);
 	}
 
 	/**
