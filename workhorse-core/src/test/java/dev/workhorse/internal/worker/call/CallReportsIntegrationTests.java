@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import dev.workhorse.handler.HandlerDefinition;
@@ -46,6 +47,29 @@ class CallReportsIntegrationTests extends AbstractPartsTests {
 		countFailure();
 		this.runner.run(attempt());
 		assertThat(this.owned.all()).hasSize(1);
+		assertThat(opens()).isTrue();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "checkpoint, 08006", "checkpoint,", "effect, 08003", "own transaction, 57P01" })
+	void connectionErrorAfterACommittedStepCountsInTheOrderOfTheCalls(String step, String sqlState) {
+		AtomicInteger calls = new AtomicInteger();
+		handle(work((payload, job) -> {
+			switch (step) {
+				case "checkpoint" -> job.checkpoint("prepare", Integer.class, () -> 1);
+				case "effect" -> job.effect("prepare", Integer.class, () -> 1);
+				default -> this.database.transaction()
+					.executeWithoutResult((status) -> job.checkpoint("prepare", Integer.class, () -> 1));
+			}
+			if (calls.incrementAndGet() == THRESHOLD) {
+				return payload;
+			}
+			throw new SQLException("The warehouse is down", sqlState);
+		}));
+		IntStream.range(0, 2 * THRESHOLD - 1).forEach((i) -> this.runner.run(attempt()));
+		this.recorder.runOnce();
+		assertThat(opens()).isFalse();
+		this.runner.run(attempt());
 		assertThat(opens()).isTrue();
 	}
 
