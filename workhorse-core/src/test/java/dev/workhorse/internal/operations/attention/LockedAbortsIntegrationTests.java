@@ -47,6 +47,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.function.ThrowingSupplier;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Stops hanging handlers whose jobs are locked, from a node that sends no notifications.
@@ -270,6 +271,49 @@ class LockedAbortsIntegrationTests extends AbstractProviderTests {
 		assertThat(state(id)).isEqualTo(JobState.SUCCEEDED);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "lock_timeout, true", "lock_timeout, false", "statement_timeout, true" })
+	void interruptFailsAtTheCallersLimitAndLetsTheHandlerCommit(String limit, boolean byStranger) throws SQLException {
+		CountDownLatch answer = new CountDownLatch(1);
+		start(1, inTransaction(true, (key, job) -> {
+			this.begun.add(invoke((byStranger) ? "other" : key).toString());
+			return this.fleet.blockIn(() -> answer.await(10, TimeUnit.MINUTES));
+		}));
+		UUID id = invoke("acme");
+		this.fleet.workUntil(() -> this.begun.size() == 1);
+		this.jobs.pause("default", ADA);
+		Connection analyst = (byStranger) ? lockRun(id) : stranger("select 1");
+
+		CompletableFuture<CancelOutcome> cancel = call(
+				() -> withSetting(limit + " = '200ms'", () -> this.jobs.cancelAndInterrupt(id, ADA)));
+
+		Polling.await("the caller's limit").until(() -> cancel.isDone() || areNodesAsked());
+		assertThat(cancel).isDone();
+		assertThatThrownBy(cancel::join).rootCause().hasMessageContaining(limit.replace('_', ' '));
+		analyst.commit();
+		answer.countDown();
+		this.fleet.workUntil(() -> state(id) == JobState.SUCCEEDED);
+	}
+
+	@Test
+	void interruptGetsPastTheHandlersLockWithinALongLimit() {
+		start(1, lockingItsOwnJob(true));
+		UUID id = hang(1, List.of(invoke("acme"))).get(0);
+		this.fleet.pass(BEAT.multipliedBy(4));
+
+		assertThat(
+				withHeartbeats(() -> withSetting("lock_timeout = '1min'", () -> this.jobs.cancelAndInterrupt(id, ADA))))
+			.isEqualTo(CancelOutcome.REQUESTED);
+	}
+
+	@Test
+	void abortGetsPastTheHandlersLockDespiteAShortLimit() {
+		start(1, lockingItsOwnJob(true));
+		UUID id = hang(1, List.of(invoke("acme"))).get(0);
+
+		assertThat(withHeartbeats(() -> withSetting("lock_timeout = '2s'", () -> abort(id)))).isOne();
+	}
+
 	@Test
 	void connectionThatTheHandlerHasGivenBackIsSpared() throws SQLException {
 		try (Connection shared = this.database.database().newConnection()) {
@@ -346,6 +390,13 @@ class LockedAbortsIntegrationTests extends AbstractProviderTests {
 
 	private <T> T transact(ThrowingSupplier<T> work) {
 		return this.database.transaction().execute((status) -> work.get());
+	}
+
+	private <T> T withSetting(String setting, Supplier<T> work) {
+		return transact(() -> {
+			this.database.jdbc().execute("set local " + setting);
+			return work.get();
+		});
 	}
 
 	private UUID invoke(String key) {
