@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  */
 public class EnqueueIdempotencyConflictException extends WorkhorseException {
 
+	private static final long serialVersionUID = -3111308715148998197L;
+
 	/**
 	 * Maximum number of JSON pointers reported for the places where two payloads differ.
 	 */

@@ -62,6 +62,17 @@ class ArchitectureTests {
 		.allowEmptyShould(true);
 
 	@ArchTest
+	static final ArchRule publicExceptionsPinTheirSerialVersion = classes().that()
+		.areAssignableTo(Throwable.class)
+		.and()
+		.arePublic()
+		.and()
+		.resideOutsideOfPackage("..internal..")
+		.should(ArchCondition.from(DescribedPredicate.<JavaClass>describe("declare a serialVersionUID",
+				(type) -> type.tryGetField("serialVersionUID").isPresent())))
+		.because("a new method would otherwise make the serialized exceptions of a release unreadable");
+
+	@ArchTest
 	static final ArchRule apiDoesNotSeeInternals = noClasses().that()
 		.resideInAnyPackage(API)
 		.and(DescribedPredicate.not(DEFAULT_CODEC))

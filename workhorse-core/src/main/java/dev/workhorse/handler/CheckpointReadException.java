@@ -9,6 +9,8 @@ import dev.workhorse.WorkhorseException;
  */
 public class CheckpointReadException extends WorkhorseException {
 
+	private static final long serialVersionUID = -1331642206185951119L;
+
 	/**
 	 * Create the exception.
 	 * @param what what was read, for example {@code checkpoint 'charge'}

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 public class ChildFailedException extends WorkhorseException {
 
+	private static final long serialVersionUID = 8018481333093340920L;
+
 	/** How the child ended. */
 	private final Child child;
 

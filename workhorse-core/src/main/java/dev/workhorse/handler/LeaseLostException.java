@@ -10,6 +10,8 @@ import dev.workhorse.WorkhorseException;
  */
 public class LeaseLostException extends WorkhorseException {
 
+	private static final long serialVersionUID = 1401894320910770753L;
+
 	/**
 	 * Create the exception.
 	 * @param what the step or event that was refused

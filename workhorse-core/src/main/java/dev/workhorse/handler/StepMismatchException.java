@@ -10,6 +10,8 @@ import dev.workhorse.WorkhorseException;
  */
 public class StepMismatchException extends WorkhorseException {
 
+	private static final long serialVersionUID = -3133415084728037798L;
+
 	/**
 	 * Create the exception.
 	 * @param message what does not match, and the next step

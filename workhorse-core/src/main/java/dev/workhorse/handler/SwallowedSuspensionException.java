@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  */
 public class SwallowedSuspensionException extends WorkhorseException {
 
+	private static final long serialVersionUID = -4212883399513622511L;
+
 	/**
 	 * Create the exception.
 	 * @param step the name of the step that suspended the attempt

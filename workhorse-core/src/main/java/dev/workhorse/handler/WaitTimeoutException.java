@@ -9,6 +9,8 @@ import dev.workhorse.WorkhorseException;
  */
 public class WaitTimeoutException extends WorkhorseException {
 
+	private static final long serialVersionUID = 6045522304789550549L;
+
 	/** The name of the step that waited. */
 	private final String step;
 

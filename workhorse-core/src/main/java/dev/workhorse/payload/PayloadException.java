@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  */
 public class PayloadException extends WorkhorseException {
 
+	private static final long serialVersionUID = 8180213668995835724L;
+
 	/** The part of the JSON that could not be read. */
 	private final String path;
 

@@ -10,6 +10,8 @@ import dev.workhorse.WorkhorseException;
  */
 public class AwaitTimeoutException extends WorkhorseException {
 
+	private static final long serialVersionUID = -840723623695010476L;
+
 	/** The awaited job. */
 	private final UUID jobId;
 

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 public class JobNotSucceededException extends WorkhorseException {
 
+	private static final long serialVersionUID = -5941665683690548000L;
+
 	/** The id of the awaited job that did not succeed. */
 	private final UUID jobId;
 
