@@ -1,8 +1,8 @@
 -- Counts the live jobs that were in two node crashes, by queue and type, and returns up to five ids for each.
 -- No node may be left to count the second crash, so this judges a running job as recover-leases.sql will: a crash
 -- counts if the node is dead and the handler had started, and a stored step resets the count.
--- Of the other jobs that have used an attempt, it reads the first :max_scanned. A recovered job keeps its due time, so
--- it is early among them.
+-- Of the other jobs that have used an attempt, it reads up to :max_scanned. A recovered job keeps its due time, so
+-- it is early among the due ones.
 -- Locks: none.
 -- Indexes: job_run_running_idx, job_run_setback_idx, worker_pk, checkpoint_pk.
 select queue, type, count(*) as jobs, (array_agg(job_id order by job_id))[1:5] as job_ids
