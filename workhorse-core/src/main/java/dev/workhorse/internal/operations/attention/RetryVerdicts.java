@@ -77,6 +77,14 @@ final class RetryVerdicts {
 				? Verdict.POSTPONED : Verdict.NORMAL;
 	}
 
+	// Each postponement gives a job a new due time. So if there are few jobs, which run
+	// between their pauses, none of them is ever due for long.
+	static boolean hasPostponedJobsSince(List<ErrorGroup> groups, String type, Instant time) {
+		return groups.stream()
+			.anyMatch((group) -> group.type().equals(type) && group.highestPostponements() > 0
+					&& group.firstAt().isBefore(time));
+	}
+
 	private static boolean failsRepeatedly(ErrorGroup group) {
 		return group.highestAttempt() >= BlockedReasons.ATTEMPTS_NEEDING_ATTENTION;
 	}
