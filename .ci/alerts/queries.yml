@@ -11,6 +11,7 @@ tests:
       - {series: 'workhorse_dead_letters_left_jobs{application="shop",queue="default",type="mail"}', values: 2x3}
       - {series: 'workhorse_unhandled_jobs{application="shop",queue="default",type="mail"}', values: 3x3}
       - {series: 'workhorse_jobs{application="shop",queue="default",state="ready"}', values: 4x3}
+      - {series: 'workhorse_paused_jobs{application="shop",queue="default"}', values: 777x3}
       - {series: 'workhorse_keys{application="shop",mode="dedupe"}', values: 5x3}
       - {series: 'workhorse_slots_free{application="shop",queue="default"}', values: 6x3}
       - {series: 'workhorse_enqueue_total{application="shop",queue="default",outcome="accepted"}', values: 0+60x3}
@@ -32,6 +33,7 @@ tests:
       - {series: 'workhorse_dead_letters_left_jobs{queue="default",type="mail"}', values: 20x3}
       - {series: 'workhorse_unhandled_jobs{queue="default",type="mail"}', values: 30x3}
       - {series: 'workhorse_jobs{queue="default",state="ready"}', values: 40x3}
+      - {series: 'workhorse_paused_jobs{queue="default"}', values: 7770x3}
       - {series: 'workhorse_keys{mode="dedupe"}', values: 50x3}
       - {series: 'workhorse_slots_free{queue="default"}', values: 60x3}
       - {series: 'workhorse_enqueue_total{queue="default",outcome="accepted"}', values: 0+600x3}
@@ -60,6 +62,7 @@ tests:
           - {labels: '{id="5B"}', value: 2}
           - {labels: '{id="6A"}', value: 3}
           - {labels: '{id="7A"}', value: 4}
+          - {labels: '{id="7B"}', value: 777}
           - {labels: '{id="8A"}', value: 5}
           - {labels: '{id="9A"}', value: 4}
           - {labels: '{id="10A"}', value: 6}
@@ -83,6 +86,7 @@ tests:
           - {labels: '{id="5B"}', value: 20}
           - {labels: '{id="6A"}', value: 30}
           - {labels: '{id="7A"}', value: 40}
+          - {labels: '{id="7B"}', value: 7770}
           - {labels: '{id="8A"}', value: 10}
           - {labels: '{id="9A"}', value: 8}
           - {labels: '{id="10A"}', value: 60}
