@@ -55,6 +55,17 @@ tests:
           - labels: '{alertname="WorkhorseWorkIsSlow"}'
             value: 1
 
+  - name: a backlog drains beside a handler that is past its timeout
+    interval: 1m
+    input_series:
+      - {series: 'workhorse_queue_issues{kind="late",queue="mail",severity="warning",type="none"}', values: 1x5}
+      - {series: 'workhorse_queue_issues{kind="lingering-handler",queue="mail",severity="warning",type="send"}', values: 1x5}
+      - {series: 'workhorse_handlers_overdue{queue="mail",type="send"}', values: 1x5}
+      - {series: 'workhorse_slots_free{queue="mail"}', values: 0x5}
+      - {series: 'workhorse_jobs{queue="mail",state="running"}', values: 19x5}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertname="WorkhorseQueueHangs"}', eval_time: 5m, exp_samples: []}
+
   - name: the database is down
     interval: 1m
     input_series:

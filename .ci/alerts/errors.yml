@@ -153,3 +153,31 @@ tests:
         exp_samples:
           - *outage
           - {labels: '{alertname="WorkhorseSomeJobsFail",severity="warning",kind="retrying",queue="hooks",type="deliver"}', value: 1}
+
+  - name: slow refusals leave gaps between the pauses of a type, unlike a breaker that closes or a moment's error
+    interval: 1m
+    input_series:
+      - {series: 'workhorse_queue_issues{kind="paused",queue="mail",severity="error",type="send"}', values: 1 0 1 0 1 0 1 0 1 0 1 0 1 0x5}
+      - {series: 'workhorse_queue_issues{kind="paused",queue="hooks",severity="error",type="none"}', values: 1 0 1 0 1 0 1 0 1 0 1 0 1 0x5}
+      - {series: 'workhorse_paused{queue="hooks",source="breaker"}', values: 1 0 1 0 1 0 1 0 1 0 1 0 1 0x5}
+      - {series: 'workhorse_queue_issues{kind="paused",queue="pdf",severity="error",type="render"}', values: 1 1 0x16}
+    promql_expr_test:
+      - expr: sum by (queue) (count_over_time(ALERTS{alertname="WorkhorseWorkFails", alertstate="firing"}[1h]))
+        eval_time: 13m
+        exp_samples:
+          - {labels: '{queue="mail"}', value: 8}
+      - {expr: 'ALERTS{alertname="WorkhorseWorkFails"}', eval_time: 16m, exp_samples: []}
+
+  - name: the schedules of one store do not excuse those of another
+    interval: 1m
+    input_series:
+      - *worker
+      - {series: 'workhorse_queue_issues{store="eu",kind="recurring",queue="crm",severity="error",type="sync"}', values: 1x5}
+      - {series: 'workhorse_recurring_success_ratio{store="eu",queue="crm",type="sync"}', values: 0.8x5}
+      - {series: 'workhorse_queue_issues{store="us",kind="recurring",queue="crm",severity="error",type="sync"}', values: 1x5}
+      - {series: 'workhorse_recurring_success_ratio{store="us",queue="crm",type="sync"}', values: 0.5x5}
+    promql_expr_test:
+      - expr: *ever-fired
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="WorkhorseWorkFails",severity="critical",queue="crm",type="sync"}', value: 1}

@@ -90,7 +90,7 @@ class MetricsDocsIntegrationTests {
 			context.getBean(Shop.class).end.countDown();
 			assertThat(scraped).isEqualTo(documented);
 			List<String> alerts = alerts();
-			assertThat(alerts).hasSize(12);
+			assertThat(alerts).hasSize(13);
 			// Only an application with several stores has that gauge.
 			Polling.await("what the alerts ask for")
 				.until(() -> missing(alerts, registry.scrape()), List.of("workhorse_stores_failing[]")::equals);
@@ -200,7 +200,7 @@ class MetricsDocsIntegrationTests {
 	 */
 	private static List<String> missing(List<String> queries, String scrape) {
 		List<String> missing = new ArrayList<>();
-		for (String query : queries.stream().flatMap(Pattern.compile("\\sor\\s")::splitAsStream).toList()) {
+		for (String query : queries.stream().flatMap(Pattern.compile("\\s(or|unless on)\\s")::splitAsStream).toList()) {
 			List<String> labels = GROUPING.matcher(query)
 				.results()
 				.flatMap((by) -> Arrays.stream(by.group(1).split(", ")))

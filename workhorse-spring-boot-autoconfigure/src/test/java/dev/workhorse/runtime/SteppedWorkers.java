@@ -38,12 +38,13 @@ public final class SteppedWorkers implements AutoCloseable {
 		this.clock = clock;
 	}
 
-	public void start(WorkhorseBuilder builder) {
+	public Workhorse start(WorkhorseBuilder builder) {
 		Workhorse node = builder.build();
 		node.start();
 		this.nodes.add(node);
 		loops(IssueLog.class).forEach((log) -> log.stop(System.nanoTime() + Duration.ofMinutes(1).toNanos()));
 		step(Heartbeat.class);
+		return node;
 	}
 
 	public void stopOldest() {

@@ -34,6 +34,8 @@ final class AlertGauges {
 
 	private final PolledGauge failureRatios;
 
+	private final PolledGauge scheduleSuccessRatios;
+
 	private final PolledGauge blockedKeys;
 
 	private final PolledGauge pauseAges;
@@ -45,6 +47,9 @@ final class AlertGauges {
 		this.failureRatios = new PolledGauge(MultiGauge.builder("workhorse.failure.ratio")
 			.description("Share of a type's latest jobs that fail, while that is an error")
 			.register(registry), maxAge, Math::max);
+		this.scheduleSuccessRatios = new PolledGauge(MultiGauge.builder("workhorse.recurring.success.ratio")
+			.description("Share of a type's recurring jobs that succeed, while one of them has an error")
+			.register(registry), maxAge, Math::min);
 		this.blockedKeys = new PolledGauge(MultiGauge.builder("workhorse.blocked")
 			.description("Ordered keys whose due jobs wait behind a job that has failed three times")
 			.baseUnit("keys")
@@ -61,6 +66,7 @@ final class AlertGauges {
 		Values values = new Values();
 		stores.forEach((store) -> values.addStore(store, facts.apply(store)));
 		this.failureRatios.update(values.failureRatios);
+		this.scheduleSuccessRatios.update(values.scheduleSuccessRatios);
 		this.blockedKeys.update(values.blockedKeys);
 		this.pauseAges.update(values.pauseAges);
 		this.issues.update(values.issues);
@@ -83,6 +89,8 @@ final class AlertGauges {
 
 		private final Map<Tags, Double> failureRatios = new HashMap<>();
 
+		private final Map<Tags, Double> scheduleSuccessRatios = new HashMap<>();
+
 		private final Map<Tags, Double> blockedKeys = new HashMap<>();
 
 		private final Map<Tags, Double> pauseAges = new HashMap<>();
@@ -94,6 +102,10 @@ final class AlertGauges {
 				}
 				else {
 					addIssue(tags(store, issue.queue(), issue.type()), issue);
+				}
+				if (IssueFacts.isRecurringError(issue)) {
+					this.scheduleSuccessRatios.merge(tags(store, issue.queue(), issue.type()),
+							facts.scheduleSuccessRatio(issue), Math::min);
 				}
 			}
 			facts.failingTypes()

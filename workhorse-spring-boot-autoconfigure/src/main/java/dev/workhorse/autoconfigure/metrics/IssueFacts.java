@@ -8,10 +8,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import dev.workhorse.internal.operations.query.FailingTypes.FailingType;
+import dev.workhorse.internal.operations.query.FailingTypes.SucceedingSchedules;
 import dev.workhorse.internal.operations.reports.StoreReports;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.PartPause;
 import dev.workhorse.operations.QueuePause;
+import dev.workhorse.recurring.RecurringJob;
 import dev.workhorse.runtime.Workhorse;
 
 /**
@@ -21,8 +23,11 @@ import dev.workhorse.runtime.Workhorse;
  * @param failingTypes the jobs behind the issues {@code failed} and {@code retrying}, by
  * type
  * @param partPauses the pauses of types and keys, if one of them holds a job
+ * @param schedules the recurring jobs of the types for which {@code recurring} is an
+ * error
  */
-record IssueFacts(List<Issue> issues, Map<String, List<FailingType>> failingTypes, List<PartPause> partPauses) {
+record IssueFacts(List<Issue> issues, Map<String, List<FailingType>> failingTypes, List<PartPause> partPauses,
+		List<SucceedingSchedules> schedules) {
 
 	/**
 	 * Read the facts from the current store. Without issues, this sends no statement.
@@ -36,15 +41,27 @@ record IssueFacts(List<Issue> issues, Map<String, List<FailingType>> failingType
 				: StoreReports.of(workhorse).failingTypes().measure(types);
 		boolean pausedJobs = issues.stream().anyMatch((issue) -> isPartPause(issue) && issue.jobs() > 0);
 		return new IssueFacts(issues, failing.stream().collect(Collectors.groupingBy(FailingType::type)),
-				(pausedJobs) ? workhorse.jobs().partPauses().list() : List.of());
+				(pausedJobs) ? workhorse.jobs().partPauses().list() : List.of(), readSchedules(workhorse, issues));
+	}
+
+	private static List<SucceedingSchedules> readSchedules(Workhorse workhorse, List<Issue> issues) {
+		Set<String> types = issues.stream()
+			.filter(IssueFacts::isRecurringError)
+			.map(Issue::type)
+			.collect(Collectors.toSet());
+		return (types.isEmpty()) ? List.of() : StoreReports.of(workhorse).failingTypes().measureSchedules(types);
 	}
 
 	static IssueFacts unknown(List<Issue> issues) {
-		return new IssueFacts(issues, Map.of(), List.of());
+		return new IssueFacts(issues, Map.of(), List.of(), List.of());
 	}
 
 	static boolean isFailedOrRetrying(Issue issue) {
 		return issue.kind().equals("failed") || issue.kind().equals("retrying");
+	}
+
+	static boolean isRecurringError(Issue issue) {
+		return issue.kind().equals("recurring") && issue.isError();
 	}
 
 	// The other issues of this kind are about a whole queue, or about recurring jobs.
@@ -62,6 +79,22 @@ record IssueFacts(List<Issue> issues, Map<String, List<FailingType>> failingType
 			.stream()
 			.filter((type) -> ((failed) ? type.deadLetters() : type.retryingJobs()) > 0)
 			.toList();
+	}
+
+	/**
+	 * Return the share of succeeding recurring jobs with a {@code recurring} issue's
+	 * queue and type. They excuse only runs that fail, so it is 0 for a recurring job
+	 * that does not start.
+	 */
+	double scheduleSuccessRatio(Issue issue) {
+		if (issue.details(RecurringJob.class).map(RecurringJob::unsuccessfulSince).isEmpty()) {
+			return 0;
+		}
+		return this.schedules.stream()
+			.filter((alike) -> alike.queue().equals(issue.queue()) && alike.type().equals(issue.type()))
+			.mapToDouble(SucceedingSchedules::ratio)
+			.findFirst()
+			.orElse(0);
 	}
 
 	/**

@@ -61,8 +61,12 @@ abstract class AbstractIncidentTests {
 	private final Semaphore hangingCalls = new Semaphore(0);
 
 	@BeforeEach
-	void startTheWorker() {
+	void freezeTheClockAndStart() {
 		this.clock.freezeAt(Instant.parse("2030-01-31T23:10:05Z"));
+		startTheWorker();
+	}
+
+	void startTheWorker() {
 		WorkhorseBuilder worker = Workhorse.builder(this.database.dataSource())
 			.retryPolicy(RetryPolicy.fixed(MINUTE))
 			.maxAttempts(20);
@@ -123,7 +127,7 @@ abstract class AbstractIncidentTests {
 		finishWhatCanRun();
 	}
 
-	private void finishWhatCanRun() {
+	void finishWhatCanRun() {
 		String before;
 		do {
 			before = runs();
@@ -143,7 +147,16 @@ abstract class AbstractIncidentTests {
 	 * Return the series that tell incidents apart, unless they are zero.
 	 */
 	Map<String, Double> scrape() {
-		Workhorse node = Workhorse.builder(this.database.dataSource()).build();
+		String text = gaugesOf(Workhorse.builder(this.database.dataSource()).build());
+		Map<String, Double> values = new TreeMap<>();
+		ALERTING_SAMPLE.matcher(text)
+			.results()
+			.forEach((sample) -> values.put(sample.group(1), Double.valueOf(sample.group(2))));
+		values.values().removeIf((value) -> value == 0);
+		return values;
+	}
+
+	static String gaugesOf(Workhorse node) {
 		PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 		node.jobs().statistics(Duration.ZERO);
 		JobStatisticsPoller poller = new JobStatisticsPoller(node, new AllIssues(node), registry,
@@ -151,12 +164,7 @@ abstract class AbstractIncidentTests {
 		poller.poll();
 		String text = registry.scrape();
 		assertThat(text).doesNotContain(KEY);
-		Map<String, Double> values = new TreeMap<>();
-		ALERTING_SAMPLE.matcher(text)
-			.results()
-			.forEach((sample) -> values.put(sample.group(1), Double.valueOf(sample.group(2))));
-		values.values().removeIf((value) -> value == 0);
-		return values;
+		return text;
 	}
 
 	enum Behaviour {

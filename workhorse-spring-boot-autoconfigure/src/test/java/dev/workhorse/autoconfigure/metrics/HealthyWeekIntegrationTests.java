@@ -135,8 +135,10 @@ class HealthyWeekIntegrationTests {
 			softly.assertThat(this.logs.containing("WARN "))
 				.filteredOn((line) -> !line.startsWith("WARN Issue"))
 				.allMatch((line) -> line.contains(ConnectException.class.getName()));
-			// This warning is due, because the pause for maintenance has no end.
-			softly.assertThat(this.alerts.fired()).containsExactly("WorkhorsePauseForgotten");
+			// These warnings are due, because the pause for maintenance has no end, and a
+			// deployment drops a schedule.
+			softly.assertThat(this.alerts.fired())
+				.containsExactly("WorkhorsePauseForgotten", "WorkhorseScheduleStopped");
 			softly.assertThat(this.registry.scrape())
 				.contains("\nworkhorse_keys{", "\nworkhorse_vacuum_held_seconds ", "\nworkhorse_dead_letters_total{");
 			softly.assertThat(this.shop.finished()).containsAllEntriesOf(this.enqueued).doesNotContainKey("invoices");

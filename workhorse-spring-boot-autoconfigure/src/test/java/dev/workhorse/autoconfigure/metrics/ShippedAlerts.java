@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,8 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
+
+import org.springframework.util.StringUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,8 +37,8 @@ final class ShippedAlerts {
 	private static final Pattern RULE = Pattern
 		.compile("(?s)- alert: (\\w+)\\s+expr: (?:\\|\\s+)?(.*?)\\s+(?:for: (\\w+)\\s+)?labels:");
 
-	private static final Pattern ABOVE = Pattern.compile("(?:count_over_time\\()?\\(?max by \\([^)]*\\) "
-			+ "\\((\\w+)(\\{[^}]*})?\\) > ([\\d.]+)(?:\\)\\[[\\w:]+]\\) > \\d+)?(?: (?:and|unless) .*)?");
+	private static final Pattern ABOVE = Pattern.compile("\\(?(?:count_over_time\\(\\()?max by \\([^)]*\\) "
+			+ "\\((\\w+)(\\{[^}]*})?(?: unless .*?)?\\) > ([\\d.]+)(?:\\)\\[[\\w:]+]\\) > \\d+)?(?: (?:and|unless) .*)?");
 
 	private static final Pattern OR = Pattern.compile(" or (?:on \\([^)]*\\) )?");
 
@@ -82,7 +85,7 @@ final class ShippedAlerts {
 	}
 
 	private Predicate<Scrape> condition(String expression) {
-		List<Matcher> alternatives = OR.splitAsStream(expression).map(ABOVE::matcher).toList();
+		List<Matcher> alternatives = alternativesOf(expression).stream().map(ABOVE::matcher).toList();
 		if (alternatives.stream().allMatch(Matcher::matches)) {
 			return (scrape) -> alternatives.stream()
 				.anyMatch((above) -> scrape.values(above.group(1), above.group(2))
@@ -100,6 +103,22 @@ final class ShippedAlerts {
 		Matcher gone = ZERO_OR_ABSENT.matcher(expression);
 		assertThat(gone.matches()).as("'%s' has a known form", expression).isTrue();
 		return (scrape) -> scrape.values(gone.group(1)).allMatch((value) -> value == 0);
+	}
+
+	// Splits at each "or" outside of parentheses.
+	private static List<String> alternativesOf(String expression) {
+		List<String> alternatives = new ArrayList<>();
+		int start = 0;
+		Matcher or = OR.matcher(expression);
+		while (or.find()) {
+			String part = expression.substring(start, or.start());
+			if (StringUtils.countOccurrencesOf(part, "(") == StringUtils.countOccurrencesOf(part, ")")) {
+				alternatives.add(part);
+				start = or.end();
+			}
+		}
+		alternatives.add(expression.substring(start));
+		return alternatives;
 	}
 
 	/**

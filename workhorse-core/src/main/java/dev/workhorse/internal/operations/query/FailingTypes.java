@@ -19,6 +19,9 @@ public final class FailingTypes {
 	private static final SqlStatement MEASURE_FAILING_TYPES = SqlStatement.load(FailingTypes.class,
 			"measure-failing-types.sql");
 
+	private static final SqlStatement MEASURE_SUCCEEDING_SCHEDULES = SqlStatement.load(FailingTypes.class,
+			"measure-succeeding-schedules.sql");
+
 	private final CallerTransaction transaction;
 
 	public FailingTypes(CallerTransaction transaction) {
@@ -33,6 +36,23 @@ public final class FailingTypes {
 				(row, index) -> new FailingType(row.getString("queue"), row.getString("type"),
 						row.getLong("dead_letters"), row.getLong("retrying_jobs"), row.getLong("blocked_keys"),
 						row.getDouble("failure_ratio")));
+	}
+
+	public List<SucceedingSchedules> measureSchedules(Collection<String> types) {
+		return this.transaction.queryMany(MEASURE_SUCCEEDING_SCHEDULES,
+				new MapSqlParameterSource("types", SqlArrays.text(types)),
+				(row, index) -> new SucceedingSchedules(row.getString("queue"), row.getString("type"),
+						row.getDouble("ratio")));
+	}
+
+	/**
+	 * How the recurring jobs of one type in one queue fare.
+	 *
+	 * @param queue the queue
+	 * @param type the job type
+	 * @param ratio the share of them that are on time and succeed
+	 */
+	public record SucceedingSchedules(String queue, String type, double ratio) {
 	}
 
 	/**
