@@ -34,8 +34,8 @@ class Appointments {
 	@Transactional
 	void updateReminder(long id) {
 		Appointment appointment = lock(id);
-		if (appointment.calledOff()) {
-			this.conductor.cancel(REMIND, key(id), new Audit("calendar", "Called off"));
+		if (appointment.calledOff() || appointment.startsAt().isBefore(Instant.now())) {
+			this.conductor.cancel(REMIND, key(id), new Audit("calendar", "Called off or over"));
 		}
 		else {
 			Instant dayBefore = appointment.startsAt().minus(Duration.ofDays(1));

@@ -216,6 +216,14 @@ class ExamplesIntegrationTests {
 		assertThat(this.jobs.runDue()).isOne();
 	}
 
+	@Test
+	void pastAppointmentGetsNoReminder(@Autowired Appointments appointments) {
+		createAppointment();
+		this.jdbc.update("update appointment set starts_at = now() - interval '9 days'");
+		appointments.updateReminder(7);
+		assertThat(appointments.hasReminder(7)).isFalse();
+	}
+
 	private void createAppointment() {
 		this.jdbc.execute("create temporary table appointment (id bigint, starts_at timestamptz, called_off boolean)");
 		this.jdbc.update("insert into appointment values (7, ?, false)",
