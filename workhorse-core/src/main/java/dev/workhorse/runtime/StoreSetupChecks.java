@@ -9,6 +9,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.job.TypeDefaults;
 import dev.workhorse.internal.maintenance.UnservedQueues;
 import dev.workhorse.internal.recurring.MovedSchedules;
+import dev.workhorse.internal.schema.OversizedIndexes;
 import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.internal.worker.NodeWorker;
 import dev.workhorse.operations.WorkerNode;
@@ -46,7 +47,8 @@ final class StoreSetupChecks {
 		UnservedQueues queues = new UnservedQueues(
 				(this.configuration.workerEnabled) ? queuesLeftToOthers(node) : Map.of(), this::liveWorkers,
 				this.warnings);
-		this.checks = List.of(schedules::check, queues::check);
+		OversizedIndexes indexes = new OversizedIndexes(this.components.workerJdbc, this.warnings);
+		this.checks = List.of(schedules::check, queues::check, indexes::check);
 	}
 
 	private Map<String, String> queuesLeftToOthers(NodeWorker node) {
