@@ -19,7 +19,7 @@ class IndexRebuild {
 	}
 
 	// tag::rebuild[]
-	@JobHandler("indexes.rebuild")
+	@JobHandler(value = "indexes.rebuild", executionTimeout = "6h")
 	@Recurring(cron = "0 0 3 * * SUN", zone = "UTC")
 	void rebuild() {
 		// an interrupted try leaves an invalid copy behind
