@@ -90,7 +90,7 @@ class IncidentPageIntegrationTests {
 		page.inspect("incident");
 		page.bean(Shop.class).down = false;
 		browser.click("Retry all now");
-		page.confirm("Run 300 jobs now");
+		page.completeBulkAction("Run 300 jobs now");
 
 		awaitRetryingGauge(0);
 		browser.awaitText("Everything is on time");
@@ -112,7 +112,7 @@ class IncidentPageIntegrationTests {
 			.doesNotContain("failed attempts in the last hour");
 		page.bean(Shop.class).down = false;
 		browser.click("Retry all now");
-		page.confirm("Run 10 jobs now");
+		page.completeBulkAction("Run 10 jobs now");
 		Polling.await("the jobs")
 			.until(() -> this.jobs.countFinished().get(JobState.SUCCEEDED), Long.valueOf(10)::equals);
 	}

@@ -93,7 +93,7 @@ class KeyPausesPageIntegrationTests {
 		assertThat(this.browser.awaitText("The jobs are paused")).doesNotContain("spelling", "acme");
 		assertAcmeIsPausedIn("bulk", "default", "mail");
 		this.browser.click("Abort running jobs…");
-		page.confirm("Abort 2 jobs and run again");
+		page.completeBulkAction("Abort 2 jobs and run again");
 		ofAcme.forEach((job) -> TestJobStore.awaitState(page.context(), job, JobState.READY));
 		assertThat(this.jobs.find(other).orElseThrow().state()).isEqualTo(JobState.RUNNING);
 	}

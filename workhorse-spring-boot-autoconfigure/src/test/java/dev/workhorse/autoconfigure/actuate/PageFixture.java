@@ -116,6 +116,15 @@ final class PageFixture implements BeforeAllCallback, AfterEachCallback, AfterAl
 	}
 
 	/**
+	 * Confirm an action on many jobs, and close its dialog once it is done. If a test
+	 * leaves the page before that, the tab continues the action in the next test.
+	 */
+	void completeBulkAction(String button) throws Exception {
+		confirm(button);
+		this.browser.click("Close");
+	}
+
+	/**
 	 * Assert that the view is accessible and fits a phone, and take screenshots.
 	 */
 	void inspect(String name) throws Exception {

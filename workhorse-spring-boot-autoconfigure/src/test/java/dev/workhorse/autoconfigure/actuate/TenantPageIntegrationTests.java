@@ -88,7 +88,7 @@ class TenantPageIntegrationTests {
 		assertThat(browser.awaitText("Retry all now")).contains("Each job has failed once so far");
 		page.bean(Tenants.class).down = false;
 		browser.click("Retry all now");
-		page.confirm("Run 10 jobs now");
+		page.completeBulkAction("Run 10 jobs now");
 		Polling.await("the jobs")
 			.until(() -> this.workhorse.inStore("zenith", this.workhorse.jobs()::countFinished)
 				.getOrDefault(JobState.SUCCEEDED, 0L) == 10);
