@@ -17,8 +17,7 @@ import dev.workhorse.Queue;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.loop.SharedThreads;
-import dev.workhorse.internal.operations.reports.StoreReports;
-import dev.workhorse.internal.operations.start.JobStarts;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.release.Release;
 import dev.workhorse.internal.schema.JobSchema;
 import dev.workhorse.internal.setup.NodeSetups;
@@ -46,19 +45,12 @@ public final class Workhorse {
 	private static final Logger logger = LoggerFactory.getLogger(Workhorse.class);
 
 	static {
-		StoreReports.register((workhorse) -> Optional.ofNullable(((Workhorse) workhorse).stores)
-			.map((stores) -> stores.current().reports()));
-		NodeSetups.register((workhorse) -> ((Workhorse) workhorse).nodeSetups);
-		JobStarts.register((workhorse) -> ((Workhorse) workhorse).stores.current().jobStarts());
+		Internals.register((workhorse) -> ((Workhorse) workhorse).internals);
 	}
 
 	private final Stores stores;
 
-	/**
-	 * Gives the Spring Boot starter the settings and configuration warnings that running
-	 * nodes have reported.
-	 */
-	private final NodeSetups nodeSetups;
+	private final Internals internals;
 
 	private final Queue queue;
 
@@ -93,8 +85,10 @@ public final class Workhorse {
 		StoreSettings settings = new StoreSettings(configuration);
 		this.stores = (settings.stores != null) ? new DeclaredStores(settings.stores, settings)
 				: new SingleStore(settings);
-		this.nodeSetups = new NodeSetups(settings.warnings, settings.listenerTypeByQueue,
+		NodeSetups nodeSetups = new NodeSetups(settings.warnings, settings.listenerTypeByQueue,
 				() -> this.stores.current().listNodeSetups());
+		this.internals = new Internals(nodeSetups, () -> this.stores.current().reports(),
+				() -> this.stores.current().jobStarts());
 		this.workerSettingsForHandlers = configuration.workerSettingsForHandlers();
 		this.handlers = configuration.directlyAddedHandlers();
 		this.allHandlers = configuration.allHandlers();
@@ -221,7 +215,7 @@ public final class Workhorse {
 				logger.info("Starting Workhorse {} with schema version {}", Release.VERSION, JobSchema.VERSION);
 				this.handlers = this.allHandlers.get();
 				NodeWorker started = new NodeWorker(this.workerSettingsForHandlers.apply(this.handlers.values()),
-						this.handlers, timer.get(), this.nodeSetups.applicationVersion());
+						this.handlers, timer.get(), this.internals.nodeSetups().applicationVersion());
 				this.stores.start(started);
 				this.startedWorker = started;
 			}

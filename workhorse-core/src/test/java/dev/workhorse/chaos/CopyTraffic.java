@@ -15,7 +15,7 @@ import dev.workhorse.JobType;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.PermanentFailureException;
-import dev.workhorse.internal.operations.start.JobStarts;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.operations.start.StartRequest;
 import dev.workhorse.internal.operations.start.StartResult;
 import dev.workhorse.operations.Audit;
@@ -153,7 +153,7 @@ final class CopyTraffic implements Traffic {
 		StartRequest request = new StartRequest("copy-" + corrected.version(), original.type(), payload, letter, true,
 				null, AUDIT);
 		caller.ask(original.type(), corrected, (work) -> {
-			StartResult result = JobStarts.of(node).start(request);
+			StartResult result = Internals.of(node).jobStarts().start(request);
 			return new Answer(result.jobId(), result.outcome().label());
 		});
 	}

@@ -2,7 +2,7 @@ package dev.workhorse.growth;
 
 import java.util.List;
 
-import dev.workhorse.internal.operations.reports.StoreReports;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.operations.shares.KeyQueues;
 import dev.workhorse.internal.operations.shares.KeyQueues.KeyQueue;
 import dev.workhorse.testsupport.Kind;
@@ -29,7 +29,7 @@ class KeyQueuesGrowthIntegrationTests extends AbstractGrowthTests {
 				sql("analyze workhorse.job, workhorse.job_run");
 			}
 			sql("reset enable_seqscan; reset enable_bitmapscan; reset plan_cache_mode");
-			KeyQueues queues = StoreReports.of(this.node).keyQueues();
+			KeyQueues queues = Internals.of(this.node).reports().keyQueues();
 			return blocks(() -> assertThat(queues.list().items())
 				.containsExactly(new KeyQueue("default", List.of("keyless")), new KeyQueue("rare", List.of())));
 		});

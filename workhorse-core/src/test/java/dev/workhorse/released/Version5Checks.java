@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 
-import dev.workhorse.internal.setup.NodeSetups;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobDetails;
@@ -42,7 +42,7 @@ final class Version5Checks {
 		assertThat(jobOf("importing").progress()).isEqualTo("50");
 		assertThat(this.node.jobs().history().last(StoredRequests.HOUR).byType().get("booking").errors())
 			.containsExactly(Map.entry("dev.workhorse.handler.PermanentFailureException", 2L));
-		assertThat(NodeSetups.of(this.node).list()).singleElement().satisfies((setup) -> {
+		assertThat(Internals.of(this.node).nodeSetups().list()).singleElement().satisfies((setup) -> {
 			assertThat(setup.name()).isEqualTo("release");
 			assertThat(setup.warnings()).extracting(SetupWarnings.Entry::name).contains("skipped-months");
 		});

@@ -8,7 +8,6 @@ import java.util.function.BooleanSupplier;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueResult;
 import dev.workhorse.handler.HandlerDefinition;
-import dev.workhorse.internal.operations.start.JobStarts;
 import dev.workhorse.internal.operations.start.StartRequest;
 import dev.workhorse.internal.operations.start.StartResult;
 import dev.workhorse.operations.Audit;
@@ -66,7 +65,7 @@ final class Version6Calls {
 	}
 
 	static StartResult startByHand(Workhorse node) {
-		return JobStarts.of(node).start(new StartRequest("by-hand", "echo", "{}", null, false, null, AUDIT));
+		return Starts.of(node).start(new StartRequest("by-hand", "echo", "{}", null, false, null, AUDIT));
 	}
 
 	static EnqueueResult enqueueWithTheKeyOfAnEndedJob(Workhorse node) {

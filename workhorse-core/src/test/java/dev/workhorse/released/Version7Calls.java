@@ -7,7 +7,6 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.RetryLaterException;
-import dev.workhorse.internal.operations.start.JobStarts;
 import dev.workhorse.internal.operations.start.StartRequest;
 import dev.workhorse.internal.operations.start.StartResult;
 import dev.workhorse.operations.Audit;
@@ -68,7 +67,7 @@ final class Version7Calls {
 	}
 
 	static StartResult copy(Workhorse node, UUID deadLetter) {
-		return JobStarts.of(node)
+		return Starts.of(node)
 			.start(new StartRequest("copy", "letter", "\"corrected\"", deadLetter, true, null, AUDIT));
 	}
 

@@ -34,7 +34,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.Subscription;
 import dev.workhorse.internal.maintenance.Review;
 import dev.workhorse.internal.operations.attention.NextStep;
-import dev.workhorse.internal.operations.reports.StoreReports;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.schema.JobSchema;
 import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.internal.worker.Logs;
@@ -131,7 +131,7 @@ class SeveralStoresIntegrationTests {
 				.filter((each) -> each.types().contains(this.type))
 				.findFirst()
 				.orElseThrow();
-			return StoreReports.of(node).workloads().byNode().get(worker.id()).workload().succeeded();
+			return Internals.of(node).reports().workloads().byNode().get(worker.id()).workload().succeeded();
 		};
 		Polling.await("the success").until(() -> node.inStore("c", successes) == 1);
 		assertThat(node.inStore("a", successes)).isZero();

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 import dev.workhorse.WorkhorseException;
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
-import dev.workhorse.internal.setup.NodeSetups;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.runtime.Workhorse;
 
 import org.springframework.beans.factory.DisposableBean;
@@ -33,7 +33,7 @@ final class WorkhorseLifecycle implements SmartLifecycle, DisposableBean {
 
 	@Override
 	public void start() {
-		this.checks.addListenerQueuesTo(NodeSetups.of(this.workhorse));
+		this.checks.addListenerQueuesTo(Internals.of(this.workhorse).nodeSetups());
 		try {
 			this.workhorse.start();
 		}

@@ -1,7 +1,12 @@
 package dev.workhorse.autoconfigure;
 
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass.Predicates;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
@@ -9,39 +14,57 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.workhorse.internal.loop.HandlerInterrupts;
 import dev.workhorse.internal.loop.SharedThreads;
-import dev.workhorse.internal.operations.attention.Advice;
-import dev.workhorse.internal.operations.attention.Backlog;
-import dev.workhorse.internal.operations.attention.Culprit;
-import dev.workhorse.internal.operations.attention.LateCause;
-import dev.workhorse.internal.operations.attention.NextStep;
-import dev.workhorse.internal.operations.query.FailingTypes;
-import dev.workhorse.internal.operations.reports.StoreReports;
 import dev.workhorse.internal.transaction.ConnectionReserve;
 import dev.workhorse.internal.transaction.OperatorCalls;
 import dev.workhorse.testsupport.Kind;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 @AnalyzeClasses(packages = "dev.workhorse.autoconfigure", importOptions = ImportOption.DoNotIncludeTests.class)
 @ArchTag(Kind.LINT)
 class ArchitectureTests {
 
+	private static final String INTERNAL_PREFIX = "dev.workhorse.internal.";
+
+	/**
+	 * The core's internal packages that the starter uses, each with the reason.
+	 */
+	private static final Map<String, String> INTERNAL_PACKAGES = Map.ofEntries(
+			Map.entry("handler", "@Transactional follows the rules for a handler's transaction"),
+			Map.entry("legacy", "Jackson 3 reads the same spellings of stored JSON as Jackson 2"),
+			Map.entry("loop", "threads are created in one way, and the pool's watchdog interrupts handlers"),
+			Map.entry("operations.attention", "the page shows the culprits and the advice of issues"),
+			Map.entry("operations.capacity", "the page shows the slots and limits of queues"),
+			Map.entry("operations.query", "the meters report failing job types"),
+			Map.entry("operations.reports", "Internals is the entry point to the parts of a Workhorse"),
+			Map.entry("operations.shares", "the page shows which types and keys have most of the jobs"),
+			Map.entry("operations.start", "the page starts and copies jobs"),
+			Map.entry("operations.workload", "the page shows what nodes work on, and what an abort would reach"),
+			Map.entry("setup", "the starter adds set-up warnings"),
+			Map.entry("transaction", "the endpoint, health and meters use the spare connections"),
+			Map.entry("validation", "@Valid lists its violations as the core does"));
+
 	@ArchTest
-	static final ArchRule wiringSeesTheApiOnly = noClasses().should()
-		.dependOnClassesThat(Predicates.resideInAPackage("dev.workhorse.internal..")
-			.and(Predicates.resideOutsideOfPackages("dev.workhorse.internal.handler",
-					"dev.workhorse.internal.validation", "dev.workhorse.internal.legacy",
-					"dev.workhorse.internal.setup", "dev.workhorse.internal.operations.capacity",
-					"dev.workhorse.internal.operations.start", "dev.workhorse.internal.operations.shares",
-					"dev.workhorse.internal.operations.workload"))
+	static final ArchRule starterRunsNoLoopsOrTransactionsOfTheCore = noClasses().should()
+		.dependOnClassesThat(Predicates.resideInAnyPackage(INTERNAL_PREFIX + "loop", INTERNAL_PREFIX + "transaction")
 			.and(DescribedPredicate.not(Predicates.belongToAnyOf(SharedThreads.class, HandlerInterrupts.class,
-					OperatorCalls.class, ConnectionReserve.class, FailingTypes.class, StoreReports.class, Advice.class,
-					NextStep.class, Culprit.class, Backlog.class, LateCause.class))))
-		.because(
-				"what the starter can do, an application without Spring Boot must be able to do; only the rules for a handler's transaction are shared with @Transactional, the list of violations with @Valid, the spellings of stored JSON with Jackson 3, the set-up warnings, the slots of queues, the shares of jobs and the culprits of issues with the page, the interrupts of handlers with the watchdog, the facts about failing types with the meters, the spare connections with the endpoint, and the way to create a thread");
+					OperatorCalls.class, ConnectionReserve.class))));
 
 	@ArchTest
 	static final ArchRule packagesHaveNoCycles = slices().matching("dev.workhorse.(**)").should().beFreeOfCycles();
+
+	@ArchTest
+	static void starterUsesExactlyTheListedInternalPackages(JavaClasses classes) {
+		Set<String> used = classes.stream()
+			.flatMap((type) -> type.getDirectDependenciesFromSelf().stream())
+			.map((dependency) -> dependency.getTargetClass().getPackageName())
+			.filter((name) -> name.startsWith(INTERNAL_PREFIX))
+			.map((name) -> name.substring(INTERNAL_PREFIX.length()))
+			.collect(Collectors.toSet());
+		assertThat(used).as("internal packages; prefer the API, which applications without Spring Boot have, too")
+			.containsExactlyInAnyOrderElementsOf(INTERNAL_PACKAGES.keySet());
+	}
 
 }

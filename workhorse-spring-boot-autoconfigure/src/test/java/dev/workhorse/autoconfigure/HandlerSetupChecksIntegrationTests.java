@@ -9,7 +9,7 @@ import dev.workhorse.Queue;
 import dev.workhorse.event.DurableEventListener;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.loop.NodeClock;
-import dev.workhorse.internal.setup.NodeSetups;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
@@ -97,7 +97,8 @@ class HandlerSetupChecksIntegrationTests {
 	}
 
 	private static List<String> warnings(BeanFactory context) {
-		return NodeSetups.of(context.getBean(Workhorse.class))
+		return Internals.of(context.getBean(Workhorse.class))
+			.nodeSetups()
 			.list()
 			.stream()
 			.flatMap((node) -> node.warnings().stream())

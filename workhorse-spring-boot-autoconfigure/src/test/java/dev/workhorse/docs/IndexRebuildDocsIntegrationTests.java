@@ -13,7 +13,7 @@ import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.internal.loop.NodeClock;
-import dev.workhorse.internal.setup.NodeSetups;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobFilter;
@@ -127,7 +127,8 @@ class IndexRebuildDocsIntegrationTests {
 	}
 
 	private static List<SetupWarnings.Entry> warnings(BeanFactory context) {
-		return NodeSetups.of(context.getBean(Workhorse.class))
+		return Internals.of(context.getBean(Workhorse.class))
+			.nodeSetups()
 			.list()
 			.stream()
 			.flatMap((node) -> node.warnings().stream())

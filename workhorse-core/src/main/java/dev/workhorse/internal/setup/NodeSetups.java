@@ -1,25 +1,16 @@
 package dev.workhorse.internal.setup;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the Spring Boot starter access to the settings and warnings that running nodes
- * have reported ({@link NodeSetup}). {@code Workhorse} registers an accessor here,
- * because a public method on it would become part of the API.
+ * have reported ({@link NodeSetup}).
  */
 public final class NodeSetups {
-
-	/**
-	 * Gets the {@code NodeSetups} of a {@code Workhorse} instance.
-	 */
-	private static volatile Function<Object, @Nullable NodeSetups> accessor = (workhorse) -> null;
 
 	private final SetupWarnings warnings;
 
@@ -37,22 +28,6 @@ public final class NodeSetups {
 		this.warnings = warnings;
 		this.listenerTypeByQueue = listenerTypeByQueue;
 		this.storedSetups = storedSetups;
-	}
-
-	/**
-	 * Set the function that gets the {@code NodeSetups} of a {@code Workhorse} instance.
-	 */
-	public static void register(Function<Object, @Nullable NodeSetups> accessor) {
-		NodeSetups.accessor = accessor;
-	}
-
-	/**
-	 * Return the object that lists the reported settings and warnings of the nodes of a
-	 * {@code Workhorse} instance. For a mock, it lists no nodes.
-	 */
-	public static NodeSetups of(Object workhorse) {
-		return Objects.requireNonNullElseGet(accessor.apply(workhorse),
-				() -> new NodeSetups(new SetupWarnings(), new HashMap<>(), List::of));
 	}
 
 	/**

@@ -8,7 +8,7 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.Subscription;
-import dev.workhorse.internal.setup.NodeSetups;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.setup.SetupWarning;
 import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.internal.worker.Nodes;
@@ -55,7 +55,7 @@ class ReviewIntegrationTests {
 	void laterWarningIsStoredWithinAMinuteWithoutACleanUp() {
 		Workhorse node = start();
 		SetupWarnings warnings = new SetupWarnings();
-		NodeSetups.of(node).includeWarnings(warnings);
+		Internals.of(node).nodeSetups().includeWarnings(warnings);
 		warnings.report(SetupWarning.PROPERTIES, "Unknown property");
 		Loops.of(node).advanceAndRun(MINUTE);
 		assertThat(database.jdbc().queryForList("select unnest(warning_texts) from workhorse.node_setup", String.class))

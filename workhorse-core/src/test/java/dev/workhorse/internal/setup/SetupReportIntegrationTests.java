@@ -10,6 +10,7 @@ import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.maintenance.SetupReport;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.setup.SetupWarnings.Entry;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.worker.Logs;
@@ -42,7 +43,7 @@ class SetupReportIntegrationTests {
 
 	private final SetupWarnings warnings = new SetupWarnings();
 
-	private final NodeSetups seenByOthers = NodeSetups.of(database.builder().build());
+	private final NodeSetups seenByOthers = Internals.of(database.builder().build()).nodeSetups();
 
 	private final StatementCounter counter = StatementCounter.on(database.dataSource());
 
@@ -68,7 +69,7 @@ class SetupReportIntegrationTests {
 		Workhorse web = startWebNode();
 		this.warnings.report(SetupWarning.PROPERTIES, "Unknown property");
 		Entry expected = new Entry("properties", "Unknown property");
-		assertThat(NodeSetups.of(web).list().get(0).warnings()).containsExactly(expected);
+		assertThat(Internals.of(web).nodeSetups().list().get(0).warnings()).containsExactly(expected);
 		Loops.of(web).step(Maintenance.class);
 		assertThat(this.seenByOthers.list().get(0).warnings()).containsExactly(expected);
 	}
@@ -79,7 +80,7 @@ class SetupReportIntegrationTests {
 		logger.setLevel(Level.ERROR);
 		try {
 			this.warnings.report(SetupWarning.SKIPPED_MONTHS, "Friday the 13th");
-			assertThat(NodeSetups.of(startWebNode()).list().get(0).warnings()).isEmpty();
+			assertThat(Internals.of(startWebNode()).nodeSetups().list().get(0).warnings()).isEmpty();
 		}
 		finally {
 			logger.setLevel(null);
@@ -133,14 +134,14 @@ class SetupReportIntegrationTests {
 
 	@Test
 	void mockHasNoSetups() {
-		assertThat(NodeSetups.of(mock(Workhorse.class)).list()).isEmpty();
+		assertThat(Internals.of(mock(Workhorse.class)).nodeSetups().list()).isEmpty();
 	}
 
 	private Workhorse startWebNode() {
 		Workhorse web = this.nodes.start((builder) -> builder.name("web")
 			.workerEnabled(false)
 			.retention(Duration.ofMillis(1), Duration.ofMillis(2), Duration.ofMillis(3)));
-		NodeSetups.of(web).includeWarnings(this.warnings);
+		Internals.of(web).nodeSetups().includeWarnings(this.warnings);
 		return web;
 	}
 

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 import dev.workhorse.internal.operations.query.FailingTypes.FailingType;
 import dev.workhorse.internal.operations.query.FailingTypes.SucceedingSchedules;
-import dev.workhorse.internal.operations.reports.StoreReports;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.PartPause;
 import dev.workhorse.operations.QueuePause;
@@ -38,7 +38,7 @@ record IssueFacts(List<Issue> issues, Map<String, List<FailingType>> failingType
 			.map(Issue::type)
 			.collect(Collectors.toSet());
 		List<FailingType> failing = (types.isEmpty()) ? List.of()
-				: StoreReports.of(workhorse).failingTypes().measure(types);
+				: Internals.of(workhorse).reports().failingTypes().measure(types);
 		boolean pausedJobs = issues.stream().anyMatch((issue) -> isPartPause(issue) && issue.jobs() > 0);
 		return new IssueFacts(issues, failing.stream().collect(Collectors.groupingBy(FailingType::type)),
 				(pausedJobs) ? workhorse.jobs().partPauses().list() : List.of(), readSchedules(workhorse, issues));
@@ -49,7 +49,7 @@ record IssueFacts(List<Issue> issues, Map<String, List<FailingType>> failingType
 			.filter(IssueFacts::isRecurringError)
 			.map(Issue::type)
 			.collect(Collectors.toSet());
-		return (types.isEmpty()) ? List.of() : StoreReports.of(workhorse).failingTypes().measureSchedules(types);
+		return (types.isEmpty()) ? List.of() : Internals.of(workhorse).reports().failingTypes().measureSchedules(types);
 	}
 
 	static IssueFacts unknown(List<Issue> issues) {

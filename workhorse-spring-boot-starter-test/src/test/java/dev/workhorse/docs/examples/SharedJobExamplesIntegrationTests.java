@@ -7,7 +7,7 @@ import java.util.function.Function;
 
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.docs.examples.FaultyHandlers.Rebuild;
-import dev.workhorse.internal.operations.start.JobStarts;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.operations.start.StartRequest;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.recurring.Recurrence;
@@ -107,7 +107,8 @@ class SharedJobExamplesIntegrationTests extends LearningExamples {
 	@Test
 	void copyTakesNoKeyThatWasAnOption(@Autowired Workhorse workhorse) {
 		UUID job = this.exports.click(7, APRIL);
-		JobStarts.of(workhorse)
+		Internals.of(workhorse)
+			.jobStarts()
 			.start(new StartRequest("copy-1", "month.export", find(job).payload(), job, false, null, ADA));
 		assertThat(this.exports.click(7, APRIL)).isEqualTo(job);
 		assertThat(this.jobs).hasEnqueued("month.export").times(2);

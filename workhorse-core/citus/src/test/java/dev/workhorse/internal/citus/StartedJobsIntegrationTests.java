@@ -5,7 +5,7 @@ import java.util.UUID;
 
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.HandlerDefinition;
-import dev.workhorse.internal.operations.start.JobStarts;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.operations.start.StartRequest;
 import dev.workhorse.internal.operations.start.StartResult;
 import dev.workhorse.internal.operations.start.StartResult.Outcome;
@@ -56,7 +56,7 @@ class StartedJobsIntegrationTests {
 		StartRequest request = new StartRequest("new", "divide", "2", null, false, null, ADA);
 		UUID job = create(request);
 		assertThat(run(job)).isEqualTo(JobState.SUCCEEDED);
-		assertThat(JobStarts.of(node).start(request)).isEqualTo(new StartResult(Outcome.REPEATED, job));
+		assertThat(Internals.of(node).jobStarts().start(request)).isEqualTo(new StartResult(Outcome.REPEATED, job));
 	}
 
 	@Test
@@ -71,7 +71,7 @@ class StartedJobsIntegrationTests {
 	}
 
 	private static UUID create(StartRequest request) {
-		StartResult result = JobStarts.of(node).start(request);
+		StartResult result = Internals.of(node).jobStarts().start(request);
 		assertThat(result.outcome()).isEqualTo(Outcome.CREATED);
 		return result.jobId();
 	}

@@ -1,5 +1,6 @@
 /**
- * Gives the starter the reports that only its page and its meters need.
+ * Gives the starter what the API of a {@code Workhorse} does not offer, such as the
+ * reports for its page and its meters.
  */
 @NullMarked
 package dev.workhorse.internal.operations.reports;

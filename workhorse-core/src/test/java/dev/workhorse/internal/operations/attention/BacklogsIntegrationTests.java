@@ -16,7 +16,7 @@ import dev.workhorse.EnqueueRequest;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.operations.attention.Culprit.Dimension;
-import dev.workhorse.internal.operations.reports.StoreReports;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.operations.shares.Share;
 import dev.workhorse.internal.operations.shares.Shares;
 import dev.workhorse.internal.operations.workload.Workloads;
@@ -78,7 +78,7 @@ class BacklogsIntegrationTests extends AbstractFleetTests {
 			.containsExactly(tuple("globex", 4_995L), tuple("acme", 3L));
 		assertThat(culprit.sample()).returns(5_000L, Shares::jobs).returns(true, Shares::capped);
 
-		Workloads workloads = StoreReports.of(this.web).workloads();
+		Workloads workloads = Internals.of(this.web).reports().workloads();
 		assertThat(workloads.runningJobsOfKey(QueuePart.ofKey("default", "globex"), 10)).hasSize(2);
 		assertThat(workloads.runningJobsOfKey(QueuePart.ofKey("default", "acme"), 10)).isEmpty();
 		assertThat(workloads.runningJobsOfKey(QueuePart.ofTypeAndKey("default", "mail", "globex"), 10)).isEmpty();

@@ -5,7 +5,7 @@ import java.util.Set;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.internal.operations.AbstractStoreTests;
-import dev.workhorse.internal.operations.reports.StoreReports;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.QueueLimits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -83,7 +83,10 @@ class QueueCapacitiesIntegrationTests extends AbstractStoreTests {
 	}
 
 	private QueueCapacity capacity() {
-		Map<String, QueueCapacity> found = StoreReports.of(this.node).capacities().find(Set.of("default", "unserved"));
+		Map<String, QueueCapacity> found = Internals.of(this.node)
+			.reports()
+			.capacities()
+			.find(Set.of("default", "unserved"));
 		assertThat(found.get("unserved").totalSlots()).isZero();
 		return found.get("default");
 	}

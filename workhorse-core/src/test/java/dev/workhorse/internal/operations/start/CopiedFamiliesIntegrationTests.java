@@ -8,6 +8,7 @@ import java.util.UUID;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.operations.start.StartResult.Outcome;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.DeadLetterFilter;
@@ -162,7 +163,8 @@ class CopiedFamiliesIntegrationTests {
 	private UUID copy(UUID original, String to) {
 		this.mailIsDown = false;
 		String type = database.jobs().find(original).orElseThrow().type();
-		StartResult result = JobStarts.of(this.node)
+		StartResult result = Internals.of(this.node)
+			.jobStarts()
 			.start(new StartRequest(database.unique("copy"), type, '"' + to + '"', original, false, null, ADA));
 		assertThat(result.outcome()).isEqualTo(Outcome.CREATED);
 		drain();

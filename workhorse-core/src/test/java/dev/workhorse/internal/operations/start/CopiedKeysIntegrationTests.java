@@ -12,6 +12,7 @@ import dev.workhorse.JobKey;
 import dev.workhorse.JobType;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.operations.start.StartResult.Outcome;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.runtime.Workhorse;
@@ -127,7 +128,8 @@ class CopiedKeysIntegrationTests {
 	private UUID copy(UUID original, int amount, UUID releaseKeyOf) {
 		String type = database.jobs().find(original).orElseThrow().type();
 		String payload = CoreDatabase.CODEC.write(capture(amount));
-		StartResult result = JobStarts.of(this.node)
+		StartResult result = Internals.of(this.node)
+			.jobStarts()
 			.start(new StartRequest(database.unique("copy"), type, payload, original, false, releaseKeyOf, ADA));
 		assertThat(result.outcome()).isEqualTo(Outcome.CREATED);
 		return result.jobId();

@@ -8,6 +8,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.Queue;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.operations.Audit;
 import org.jspecify.annotations.Nullable;
@@ -33,9 +34,9 @@ class EnteredPayloadIntegrationTests {
 	@AutoClose
 	private final Nodes nodes = new Nodes(database);
 
-	private final JobStarts starts = JobStarts.of(this.nodes.start((node) -> node.manual()
+	private final JobStarts starts = Internals.of(this.nodes.start((node) -> node.manual()
 		.concurrencyKeys((name, payload) -> "of the operator")
-		.handler(HandlerDefinition.of("bill", Bill.class, (bill, job) -> null))));
+		.handler(HandlerDefinition.of("bill", Bill.class, (bill, job) -> null)))).jobStarts();
 
 	@ParameterizedTest
 	@CsvSource({ "acme, , acme", "acme, entered, entered", "' ', entered, entered", ", , " })

@@ -11,6 +11,7 @@ import dev.workhorse.JobType;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.Subscription;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.operations.start.StartResult.Outcome;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
@@ -54,7 +55,7 @@ class StartOptionsIntegrationTests {
 		.handler(HandlerDefinition.of(Mail.class, (mail, job) -> null).recurring(DAILY.queue("provider")))
 		.build();
 
-	private final JobStarts starts = JobStarts.of(this.node);
+	private final JobStarts starts = Internals.of(this.node).jobStarts();
 
 	@BeforeEach
 	void start() {

@@ -11,7 +11,7 @@ import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.autoconfigure.internal.handler.SignalPayloadValidator;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
-import dev.workhorse.internal.operations.start.JobStarts;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.operations.start.StartRequest;
 import dev.workhorse.internal.operations.start.StartResult;
 import dev.workhorse.operations.Audit;
@@ -74,7 +74,8 @@ final class CopyingNode implements AutoCloseable {
 	}
 
 	StartResult tryToCopy(String type, UUID original, String json) {
-		return JobStarts.of(this.workhorse)
+		return Internals.of(this.workhorse)
+			.jobStarts()
 			.start(new StartRequest(UUID.randomUUID().toString(), type, json, original, false, null,
 					new Audit("ada", "ticket 4711")), stored(original));
 	}

@@ -20,7 +20,7 @@ import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
 import dev.workhorse.autoconfigure.internal.endpoint.route.ValueMasker;
 import dev.workhorse.internal.operations.capacity.QueueCapacity;
-import dev.workhorse.internal.operations.reports.StoreReports;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.operations.shares.QueueShares;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.PartPause;
@@ -88,7 +88,7 @@ public final class QueueUsageRoutes {
 	}
 
 	private NavigableMap<String, QueueDescriptor> byCursor(QueueView view, Pauses pauses, String nameContains) {
-		Instant longAgo = StoreReports.of(this.workhorse).capacities().now().minus(LONG_WAIT);
+		Instant longAgo = Internals.of(this.workhorse).reports().capacities().now().minus(LONG_WAIT);
 		NavigableMap<String, QueueDescriptor> queues = new TreeMap<>();
 		for (QueueDescriptor queue : view.queues(pauses.ofParts().keySet(), pauses.ofQueues())) {
 			Instant readySince = queue.readySince();
@@ -102,11 +102,13 @@ public final class QueueUsageRoutes {
 	}
 
 	private List<ExtendedDescriptor> describe(List<QueueDescriptor> queues, Pauses pauses, ValueMasker masker) {
-		Map<String, QueueCapacity> capacities = StoreReports.of(this.workhorse)
+		Map<String, QueueCapacity> capacities = Internals.of(this.workhorse)
+			.reports()
 			.capacities()
 			.find(queues.stream().map(QueueDescriptor::queue).collect(Collectors.toSet()));
 		// The queues divide one sample among them, so idle ones are left out.
-		Map<String, QueueShares> shares = StoreReports.of(this.workhorse)
+		Map<String, QueueShares> shares = Internals.of(this.workhorse)
+			.reports()
 			.shares()
 			.ofQueues(queues.stream().filter(QueueUsageRoutes::hasWork).map(QueueDescriptor::queue).toList());
 		Map<String, Long> retrying = this.jobs.countAwaitingRetry();

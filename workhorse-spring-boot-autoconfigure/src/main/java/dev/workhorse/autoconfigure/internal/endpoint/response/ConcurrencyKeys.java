@@ -3,8 +3,8 @@ package dev.workhorse.autoconfigure.internal.endpoint.response;
 import java.util.UUID;
 
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.operations.start.Inheritance;
-import dev.workhorse.internal.operations.start.JobStarts;
 import dev.workhorse.runtime.Workhorse;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,11 @@ public final class ConcurrencyKeys {
 	 */
 	public @Nullable String of(UUID jobId) {
 		try {
-			return JobStarts.of(this.workhorse).inheritanceOf(jobId).map(Inheritance::concurrencyKey).orElse(null);
+			return Internals.of(this.workhorse)
+				.jobStarts()
+				.inheritanceOf(jobId)
+				.map(Inheritance::concurrencyKey)
+				.orElse(null);
 		}
 		catch (InvalidRequestException ex) {
 			// The job's options are read with its key. If this release cannot parse them,
