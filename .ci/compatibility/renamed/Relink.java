@@ -8,6 +8,8 @@ import java.util.stream.Stream;
 
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.Remapper;
@@ -20,9 +22,12 @@ import org.objectweb.asm.commons.Remapper;
  * The arguments are the list of names, the directory of the original classes, and the
  * directory to write to. A line of the list is {@code old.Class new.Class} or
  * {@code old.Class#oldMember newMember}, without the prefix {@code dev.workhorse}. For a
- * member, name the class through which the test uses it.
+ * member, name the class through which the test uses it. A static method that has become
+ * a getter of {@code Internals} is {@code old.Class#oldMethod getter()}.
  */
 public final class Relink extends Remapper {
+
+	private static final String INTERNALS = binaryName("internal.operations.reports.Internals");
 
 	private final Map<String, String> newNames = new HashMap<>();
 
@@ -52,8 +57,33 @@ public final class Relink extends Remapper {
 
 	private byte[] rewrite(byte[] original) {
 		ClassWriter writer = new ClassWriter(0);
-		new ClassReader(original).accept(new ClassRemapper(writer, this), 0);
+		new ClassReader(original).accept(new ClassRemapper(writer, this) {
+
+			@Override
+			protected MethodVisitor createMethodRemapper(MethodVisitor next) {
+				return super.createMethodRemapper(callingInternals(next));
+			}
+
+		}, 0);
 		return writer.toByteArray();
+	}
+
+	private static MethodVisitor callingInternals(MethodVisitor next) {
+		return new MethodVisitor(Opcodes.ASM9, next) {
+
+			@Override
+			public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean onInterface) {
+				if (name.endsWith("()")) {
+					super.visitMethodInsn(opcode, INTERNALS, "of", "(Ljava/lang/Object;)L" + INTERNALS + ";", false);
+					super.visitMethodInsn(Opcodes.INVOKEVIRTUAL, INTERNALS, name.replace("()", ""),
+							Type.getMethodDescriptor(Type.getReturnType(descriptor)), false);
+				}
+				else {
+					super.visitMethodInsn(opcode, owner, name, descriptor, onInterface);
+				}
+			}
+
+		};
 	}
 
 	@Override
