@@ -10,6 +10,7 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.workhorse.internal.setup.PlannerSettings;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.OwnPostgresServer;
 import dev.workhorse.testsupport.PostgresServer;
@@ -28,8 +29,7 @@ final class BenchmarkDatabase implements AutoCloseable {
 			"max_connections", "400", "shared_preload_libraries", "pg_stat_statements");
 
 	/** As the auto-configuration sets them on the worker's own connections. */
-	static final String PLANNER_SETTINGS = "set enable_seqscan = off; set enable_bitmapscan = off; "
-			+ "set jit = off; set plan_cache_mode = force_generic_plan";
+	static final String PLANNER_SETTINGS = PlannerSettings.SQL;
 
 	private static final String FILL = """
 			with job as (

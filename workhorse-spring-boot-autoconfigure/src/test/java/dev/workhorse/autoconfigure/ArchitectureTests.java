@@ -42,7 +42,7 @@ class ArchitectureTests {
 			Map.entry("operations.shares", "the page shows which types and keys have most of the jobs"),
 			Map.entry("operations.start", "the page starts and copies jobs"),
 			Map.entry("operations.workload", "the page shows what nodes work on, and what an abort would reach"),
-			Map.entry("setup", "the starter adds set-up warnings"),
+			Map.entry("setup", "the starter adds set-up warnings, and sets up the worker's connections"),
 			Map.entry("transaction", "the endpoint, health and meters use the spare connections"),
 			Map.entry("validation", "@Valid lists its violations as the core does"));
 

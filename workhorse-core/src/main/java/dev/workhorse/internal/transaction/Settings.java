@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
+import dev.workhorse.internal.setup.PlannerSettings;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
@@ -29,8 +30,7 @@ public record Settings(Map<String, String> values) {
 	 * The planner settings of the worker's connections. They force generic plans, because
 	 * planning would cost more than changing a job.
 	 */
-	public static final Settings WORKER_PLANNER_SETTINGS = new Settings(Map.of("jit", "off", "plan_cache_mode",
-			"force_generic_plan", "enable_seqscan", "off", "enable_bitmapscan", "off"));
+	public static final Settings WORKER_PLANNER_SETTINGS = new Settings(Map.copyOf(PlannerSettings.byName()));
 
 	private static final SqlStatement CHANGE_SETTINGS = SqlStatement.load(Settings.class, "change-settings.sql");
 

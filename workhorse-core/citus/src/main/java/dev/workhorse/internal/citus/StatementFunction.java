@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import dev.workhorse.internal.setup.PlannerSettings;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlText;
 
@@ -40,8 +41,7 @@ final class StatementFunction {
 	 * The worker's planner settings. They are set on the function, because a connection's
 	 * settings do not reach the data node.
 	 */
-	private static final String WORKER_PLANNER_SETTINGS = "set enable_seqscan = off set enable_bitmapscan = off "
-			+ "set jit = off set plan_cache_mode = force_generic_plan";
+	private static final String WORKER_PLANNER_SETTINGS = PlannerSettings.SQL.replace(";", "");
 
 	private static final Pattern BACKGROUND_WORK_DIRECTORIES = Pattern.compile("/(worker|maintenance|recurring)/");
 
