@@ -33,6 +33,14 @@
 			<artifactId>spring-boot-actuator</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-health</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>io.micrometer</groupId>
+			<artifactId>micrometer-core</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>dev.workhorse</groupId>
 			<artifactId>workhorse-test-support</artifactId>
 		</dependency>

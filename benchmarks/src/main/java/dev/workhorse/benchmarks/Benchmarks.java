@@ -17,7 +17,7 @@ public final class Benchmarks {
 			new WorkflowsWorkload(), new GroupWorkload(), new BulkWorkload(), new LatencyWorkload(),
 			new RecurringWorkload(), new BacklogWorkload(), new OldTransactionWorkload(), new OldSnapshotWorkload(),
 			new OldSnapshotLimitsWorkload(), new LimitsWorkload(), new PausedWorkload(), new ViewsWorkload(),
-			new IdleWorkload(), new StoresWorkload(), new StoreListWorkload(), new MemoryWorkload(),
+			new WatchingWorkload(), new IdleWorkload(), new StoresWorkload(), new StoreListWorkload(), new MemoryWorkload(),
 			new NodesWorkload(), new SignalsWorkload(), new FlowWorkload());
 
 	private Benchmarks() {
@@ -39,7 +39,7 @@ public final class Benchmarks {
 	}
 
 	static void run(Arguments arguments) throws Exception {
-		if (arguments.against() != null) {
+		if (arguments.against() != null && !arguments.only().equals(List.of(WatchingWorkload.NAME))) {
 			VersionComparison.run(arguments.against(), arguments);
 			return;
 		}

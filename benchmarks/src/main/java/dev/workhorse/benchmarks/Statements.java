@@ -18,6 +18,7 @@ record Statements(List<Kind> kinds) {
 			select query, calls, total_exec_time, shared_blks_hit + shared_blks_read as blocks
 			from pg_stat_statements
 			where query not like '%pg_stat_statements%' and query <> 'select pg_backend_pid()'
+			  and (? or dbid = (select oid from pg_database where datname = current_database()))
 			order by calls desc
 			""";
 
@@ -27,9 +28,21 @@ record Statements(List<Kind> kinds) {
 		jdbc.execute("select pg_stat_statements_reset()");
 	}
 
+	static void resetInDatabase(JdbcTemplate jdbc) {
+		jdbc.execute("select pg_stat_statements_reset(0, oid, 0) from pg_database where datname = current_database()");
+	}
+
 	static Statements read(JdbcTemplate jdbc) {
+		return read(jdbc, true);
+	}
+
+	static Statements readInDatabase(JdbcTemplate jdbc) {
+		return read(jdbc, false);
+	}
+
+	private static Statements read(JdbcTemplate jdbc, boolean wholeServer) {
 		return new Statements(jdbc.query(READ, (row, number) -> new Kind(row.getString("query"), row.getLong("calls"),
-				row.getDouble("total_exec_time"), row.getLong("blocks"))));
+				row.getDouble("total_exec_time"), row.getLong("blocks")), wholeServer));
 	}
 
 	long calls() {

@@ -25,10 +25,7 @@ final class VersionComparison {
 
 	static void run(String commit, Arguments arguments) throws IOException, InterruptedException {
 		String ownPath = System.getProperty("java.class.path");
-		String otherPath = Stream
-			.concat(Stream.of(build(commit)),
-					Stream.of(ownPath.split(File.pathSeparator)).filter((entry) -> !entry.contains("workhorse-core")))
-			.collect(Collectors.joining(File.pathSeparator));
+		String otherPath = classPathWith(commit);
 		try (BenchmarkDatabase server = new BenchmarkDatabase();
 				Version other = new Version(otherPath, server.emptyDatabase(), arguments);
 				Version own = new Version(ownPath, server.emptyDatabase(), arguments)) {
@@ -57,6 +54,15 @@ final class VersionComparison {
 		}
 		System.out.printf("%s: %s a second before, %s now%n", name, before.spread(), after.spread());
 		return "| %s | %s |%n".formatted(name, after.against(before).ratio());
+	}
+
+	/**
+	 * Return the class path of the benchmarks with the Workhorse of another commit.
+	 */
+	static String classPathWith(String commit) throws IOException, InterruptedException {
+		Stream<String> own = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+			.filter((entry) -> !entry.contains("workhorse-core") && !entry.contains("workhorse-spring-boot"));
+		return Stream.concat(Stream.of(build(commit)), own).collect(Collectors.joining(File.pathSeparator));
 	}
 
 	/**

@@ -41,6 +41,13 @@ class BenchmarksIntegrationTests {
 	}
 
 	@Test
+	void watchesAnIncident(CapturedOutput output) throws Exception {
+		Benchmarks.run(Arguments.parse("--only", "watching", "--case", "1,looks", "--rounds", "1", "--millis", "5",
+				"--scale", "0.01"));
+		assertThat(output).contains("| blocks in a minute, 1 node |", "| ratio of CPU, with one that has none |");
+	}
+
+	@Test
 	void viewsOfThePageCanBeLoaded() throws Exception {
 		try (BenchmarkDatabase database = new BenchmarkDatabase()) {
 			PageViews page = new PageViews(Workhorse.builder(database.pool(2)).build(), database.jdbc());
