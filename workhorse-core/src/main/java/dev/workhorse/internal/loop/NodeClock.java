@@ -34,7 +34,7 @@ public final class NodeClock {
 	/**
 	 * The time as if the clock had never been stopped.
 	 */
-	static long runningNanos() {
+	public static long runningNanos() {
 		return System.nanoTime() + nanosAddedByTests;
 	}
 

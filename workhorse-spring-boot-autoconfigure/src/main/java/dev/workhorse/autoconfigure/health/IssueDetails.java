@@ -1,17 +1,16 @@
 package dev.workhorse.autoconfigure.health;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 import dev.workhorse.autoconfigure.internal.AllIssues;
 import dev.workhorse.autoconfigure.internal.AllIssues.StoreIssue;
-import dev.workhorse.operations.Issue;
-import dev.workhorse.operations.QueuePause;
+import dev.workhorse.internal.operations.attention.IssueOutline;
+import dev.workhorse.internal.operations.attention.Kind;
 import dev.workhorse.operations.UnhandledType;
-import dev.workhorse.operations.VacuumBlocker;
-import dev.workhorse.recurring.RecurringJob;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,61 +44,54 @@ final class IssueDetails {
 					.limit(MAX_ISSUES)
 					.map((each) -> prefixWithStoreName(each, describe(each.issue())))
 					.toList());
-		details.accept("unhandledTypes", this.issues.stream().flatMap(IssueDetails::unhandledTypes).toList());
-		details.accept("pausedQueues", describeIssuesOfType(QueuePause.class, IssueDetails::describe).toList());
+		details.accept("unhandledTypes", ofKind(Kind.UNHANDLED).map(IssueDetails::unhandledType).toList());
+		details.accept("pausedQueues", describeAll(Kind.QUEUE_PAUSED, IssueDetails::describePause).toList());
 		details.accept("recurringJobs",
-				describeRecurringJobIssues().limit(MAX_RECURRING_JOBS * countStoresWithIssues()).toList());
-		details.accept("vacuumHeldBackBy", describeIssuesOfType(VacuumBlocker.class,
-				(blocker) -> blocker.description() + " since " + blocker.since())
-			.toList());
+				describeAll(Kind.RECURRING, IssueDetails::describeSchedule)
+					.limit(MAX_RECURRING_JOBS * countStoresWithIssues())
+					.toList());
+		details.accept("vacuumHeldBackBy",
+				describeAll(Kind.VACUUM, (issue) -> issue.vacuumBlocker() + " since " + issue.since()).toList());
 	}
 
 	private long countStoresWithIssues() {
 		return this.issues.stream().map(StoreIssue::store).distinct().count();
 	}
 
-	private <T> Stream<String> describeIssuesOfType(Class<T> type, Function<T, String> describe) {
-		return this.issues.stream()
-			.flatMap((each) -> each.issue()
-				.details(type)
-				.map(describe)
-				.map((text) -> prefixWithStoreName(each, text))
-				.stream());
+	private Stream<StoreIssue> ofKind(Kind kind) {
+		return this.issues.stream().filter((each) -> each.issue().kind() == kind);
 	}
 
-	private Stream<String> describeRecurringJobIssues() {
-		return this.issues.stream()
-			.flatMap((each) -> each.issue()
-				.details(RecurringJob.class)
-				.map((job) -> prefixWithStoreName(each, describe(job, each.issue())))
-				.stream());
+	private Stream<String> describeAll(Kind kind, Function<IssueOutline, String> describe) {
+		return ofKind(kind).map((each) -> prefixWithStoreName(each, describe.apply(each.issue())));
 	}
 
 	private static String prefixWithStoreName(StoreIssue found, String text) {
 		return (found.store() != null) ? found.store() + ": " + text : text;
 	}
 
-	private static Stream<Object> unhandledTypes(StoreIssue found) {
-		String store = found.store();
-		return found.issue()
-			.details(UnhandledType.class)
-			.<Object>map((type) -> (store != null) ? new UnhandledInStore(store, type.queue(), type.type(), type.jobs())
-					: type)
-			.stream();
+	private static Object unhandledType(StoreIssue found) {
+		String queue = Objects.requireNonNull(found.issue().queue());
+		String type = Objects.requireNonNull(found.issue().type());
+		long jobs = found.issue().jobs();
+		return (found.store() != null) ? new UnhandledInStore(found.store(), queue, type, jobs)
+				: new UnhandledType(queue, type, jobs);
 	}
 
-	private static String describe(Issue issue) {
+	private static String describe(IssueOutline issue) {
 		return issue.summary() + ((issue.since() != null) ? " since " + issue.since() : "");
 	}
 
-	private static String describe(QueuePause pause) {
+	private static String describePause(IssueOutline issue) {
+		IssueOutline.Pause pause = Objects.requireNonNull(issue.pause());
 		String end = (pause.until() != null) ? " until " + pause.until() : "";
 		String probe = (pause.nextProbeAt() != null) ? ", and probes next at " + pause.nextProbeAt() : "";
-		return "%s is paused by %s%s%s".formatted(pause.queue(),
-				("operator".equals(pause.source())) ? "an operator" : "its " + pause.source(), end, probe);
+		return "%s is paused by %s%s%s".formatted(issue.queue(),
+				(pause.byOperator()) ? "an operator" : "its " + pause.source(), end, probe);
 	}
 
-	private static String describe(RecurringJob job, Issue issue) {
+	private static String describeSchedule(IssueOutline issue) {
+		IssueOutline.Schedule job = Objects.requireNonNull(issue.schedule());
 		if (issue.since() == null) {
 			return issue.summary();
 		}

@@ -2,6 +2,7 @@ package dev.workhorse.autoconfigure.internal;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -52,6 +54,8 @@ public final class ParallelStoreQuery<T> {
 
 	private final Supplier<T> query;
 
+	private final Function<T, Duration> ageOfResult;
+
 	private final Map<String, StoreQuery<T>> latestQueryByStore = new HashMap<>();
 
 	private final Map<DataSource, Executor> executorByDatabase = new HashMap<>();
@@ -64,9 +68,17 @@ public final class ParallelStoreQuery<T> {
 	 * current one
 	 */
 	public ParallelStoreQuery(Workhorse workhorse, Timing timing, Supplier<T> question) {
+		this(workhorse, timing, question, (result) -> Duration.ZERO);
+	}
+
+	/**
+	 * Create an instance for a query whose results can be older than the query.
+	 */
+	ParallelStoreQuery(Workhorse workhorse, Timing timing, Supplier<T> question, Function<T, Duration> ageOfResult) {
 		this.workhorse = workhorse;
 		this.timing = timing;
-		this.query = () -> OperatorCalls.run(question);
+		this.query = question;
+		this.ageOfResult = ageOfResult;
 	}
 
 	/**
@@ -75,8 +87,12 @@ public final class ParallelStoreQuery<T> {
 	 * @return the results by store name
 	 */
 	public Map<String, Answer<T>> resultsByStore() {
+		return resultsByStore(this.query);
+	}
+
+	Map<String, Answer<T>> resultsByStore(Supplier<T> question) {
 		Map<String, Answer<T>> answers = new TreeMap<>();
-		queryAllStores().forEach((store, asked) -> {
+		queryAllStores(() -> OperatorCalls.run(question)).forEach((store, asked) -> {
 			Answer<T> answer = asked.await(this.timing.maxWait());
 			if (answer != null) {
 				answers.put(store, answer);
@@ -85,7 +101,7 @@ public final class ParallelStoreQuery<T> {
 		return answers;
 	}
 
-	private synchronized Map<String, StoreQuery<T>> queryAllStores() {
+	private synchronized Map<String, StoreQuery<T>> queryAllStores(Supplier<T> query) {
 		List<StoreStatus> stores = this.workhorse.stores();
 		this.latestQueryByStore.keySet().retainAll(stores.stream().map(StoreStatus::name).collect(Collectors.toSet()));
 		this.executorByDatabase.keySet()
@@ -93,23 +109,31 @@ public final class ParallelStoreQuery<T> {
 		Map<String, StoreQuery<T>> asked = new HashMap<>();
 		for (StoreStatus store : stores) {
 			if (!store.isStarting() && store.problem() == null) {
-				asked.put(store.name(), this.latestQueryByStore.compute(store.name(), (name,
-						before) -> (before == null || isOutdated(before, store)) ? startQuery(store, before) : before));
+				asked.put(store.name(),
+						this.latestQueryByStore.compute(store.name(),
+								(name, before) -> (before == null || isOutdated(before, store))
+										? startQuery(query, store, before) : before));
 			}
 		}
 		return asked;
 	}
 
 	private boolean isOutdated(StoreQuery<T> asked, StoreStatus store) {
-		boolean unchanged = store.idleFor().compareTo(asked.age().plus(this.timing.staleness())) > 0
-				&& asked.age().compareTo(this.timing.maxAgeWhileIdle()) < 0;
-		return asked.future().isDone() && (asked.future().isCompletedExceptionally() || !unchanged);
+		if (!asked.future().isDone()) {
+			return false;
+		}
+		if (asked.future().isCompletedExceptionally()) {
+			return true;
+		}
+		Duration age = Collections.max(List.of(asked.age(), this.ageOfResult.apply(asked.future().join().value())));
+		return store.idleFor().compareTo(age.plus(this.timing.staleness())) <= 0
+				|| age.compareTo(this.timing.maxAgeWhileIdle()) >= 0;
 	}
 
-	private StoreQuery<T> startQuery(StoreStatus store, @Nullable StoreQuery<T> before) {
+	private StoreQuery<T> startQuery(Supplier<T> query, StoreStatus store, @Nullable StoreQuery<T> before) {
 		Answer<T> previous = (before != null) ? before.await(Duration.ZERO) : null;
 		return new StoreQuery<>(System.nanoTime(), previous, CompletableFuture.supplyAsync(
-				() -> new Answer<>(this.workhorse.inStore(store.name(), this.query), Instant.now(), false),
+				() -> new Answer<>(this.workhorse.inStore(store.name(), query), Instant.now(), false),
 				this.executorByDatabase.computeIfAbsent(store.dataSource(), (database) -> newDatabaseExecutor())));
 	}
 

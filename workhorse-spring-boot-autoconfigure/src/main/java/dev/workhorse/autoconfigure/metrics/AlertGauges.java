@@ -8,9 +8,10 @@ import java.util.function.Function;
 
 import dev.workhorse.autoconfigure.internal.BoundedTagValues;
 import dev.workhorse.autoconfigure.metrics.JobGauges.StoreSnapshot;
-import dev.workhorse.internal.operations.query.FailingTypes.FailingType;
-import dev.workhorse.operations.ErrorGroup;
-import dev.workhorse.operations.Issue;
+import dev.workhorse.internal.operations.attention.IssueFacts;
+import dev.workhorse.internal.operations.attention.IssueOutline;
+import dev.workhorse.internal.operations.attention.Issues;
+import dev.workhorse.internal.operations.attention.Kind;
 import dev.workhorse.runtime.WorkerStatus;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -60,7 +61,8 @@ final class AlertGauges {
 			.register(registry), maxAge, Math::max);
 	}
 
-	void update(List<StoreSnapshot> stores, Function<StoreSnapshot, IssueFacts> facts, WorkerStatus node) {
+	void update(List<StoreSnapshot> stores, Function<StoreSnapshot, IssueFactsReader.Examined> facts,
+			WorkerStatus node) {
 		this.queueTagNames.addAll(node.freeSlots().keySet());
 		this.typeTagNames.addAll(node.types());
 		Values values = new Values();
@@ -95,23 +97,23 @@ final class AlertGauges {
 
 		private final Map<Tags, Double> pauseAges = new HashMap<>();
 
-		void addStore(StoreSnapshot store, IssueFacts facts) {
-			for (Issue issue : facts.issues()) {
-				if (IssueFacts.isFailedOrRetrying(issue)) {
-					addFailures(store, issue, facts.queuesOf(issue));
+		void addStore(StoreSnapshot store, IssueFactsReader.Examined examined) {
+			IssueFacts facts = examined.facts();
+			for (IssueOutline issue : examined.issues()) {
+				if (issue.kind().isFailedOrRetrying()) {
+					facts.failuresOf(issue)
+						.forEach((failures) -> addFailure(tags(store, failures.queue(), issue.type()), issue,
+								failures.ratio()));
 				}
 				else {
 					addIssue(tags(store, issue.queue(), issue.type()), issue);
 				}
-				if (IssueFacts.isRecurringError(issue)) {
+				if (issue.kind() == Kind.RECURRING && issue.error()) {
 					this.scheduleSuccessRatios.merge(tags(store, issue.queue(), issue.type()),
 							facts.scheduleSuccessRatio(issue), Math::min);
 				}
 			}
-			facts.failingTypes()
-				.values()
-				.stream()
-				.flatMap(List::stream)
+			facts.allFailures()
 				.forEach((type) -> this.blockedKeys.merge(tags(store, type.queue(), type.type()),
 						(double) type.blockedKeys(), Double::sum));
 			facts.pausedIndefinitelySince()
@@ -119,29 +121,15 @@ final class AlertGauges {
 						(double) Math.max(0, Duration.between(since, store.now()).toSeconds()), Math::max));
 		}
 
-		private void addFailures(StoreSnapshot store, Issue issue, List<FailingType> queues) {
-			if (queues.isEmpty()) {
-				// Failures that could not be measured must not pass for harmless.
-				addFailure(tags(store, null, issue.type()), issue, 1);
-			}
-			// Postponements are an error only if no job of their type succeeds.
-			boolean onlyPostponed = issue.details(ErrorGroup.class)
-				.filter((group) -> group.highestAttempt() == 0 && group.highestPostponements() > 0)
-				.isPresent();
-			queues.forEach((type) -> addFailure(tags(store, type.queue(), type.type()), issue,
-					(onlyPostponed) ? 1 : type.failureRatio()));
-		}
-
-		private void addFailure(Tags tags, Issue issue, double ratio) {
+		private void addFailure(Tags tags, IssueOutline issue, double ratio) {
 			addIssue(tags, issue);
-			if (issue.isError()) {
+			if (issue.error()) {
 				this.failureRatios.merge(tags, ratio, Math::max);
 			}
 		}
 
-		private void addIssue(Tags tags, Issue issue) {
-			this.issues.merge(tags.and("kind", issue.kind(), "severity", (issue.isError()) ? "error" : "warning"), 1.0,
-					Double::sum);
+		private void addIssue(Tags tags, IssueOutline issue) {
+			this.issues.merge(tags.and("kind", issue.kind().label(), "severity", issue.severity()), 1.0, Double::sum);
 		}
 
 	}

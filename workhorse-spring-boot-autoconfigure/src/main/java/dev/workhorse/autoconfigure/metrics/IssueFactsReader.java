@@ -10,6 +10,10 @@ import dev.workhorse.autoconfigure.internal.ParallelStoreQuery;
 import dev.workhorse.autoconfigure.internal.ParallelStoreQuery.Answer;
 import dev.workhorse.autoconfigure.metrics.JobGauges.StoreSnapshot;
 import dev.workhorse.internal.loop.SharedThreads;
+import dev.workhorse.internal.operations.attention.IssueFacts;
+import dev.workhorse.internal.operations.attention.IssueOutline;
+import dev.workhorse.internal.operations.attention.Issues;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.transaction.OperatorCalls;
 import dev.workhorse.runtime.Workhorse;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +36,7 @@ final class IssueFactsReader {
 
 	private final AllIssues allIssues;
 
-	private final ParallelStoreQuery<IssueFacts> allStores;
+	private final ParallelStoreQuery<Examined> allStores;
 
 	private final Duration maxWait;
 
@@ -40,9 +44,9 @@ final class IssueFactsReader {
 
 	private AllIssues.@Nullable Snapshot examined;
 
-	private volatile IssueFacts ofOnlyStore = IssueFacts.unknown(List.of());
+	private volatile Examined ofOnlyStore = Examined.unknown(List.of());
 
-	private Map<String, Answer<IssueFacts>> byStore = Map.of();
+	private Map<String, Answer<Examined>> byStore = Map.of();
 
 	IssueFactsReader(Workhorse workhorse, AllIssues allIssues, Duration maxWait) {
 		this.workhorse = workhorse;
@@ -63,7 +67,7 @@ final class IssueFactsReader {
 			SharedThreads.runUntil(System.nanoTime() + this.maxWait.toNanos(), "survey", this::readSingleStore);
 		}
 		else {
-			this.ofOnlyStore = IssueFacts.unknown(this.allIssues.latestOf(null));
+			this.ofOnlyStore = Examined.unknown(this.allIssues.latestOf(null));
 		}
 		this.examined = latest;
 	}
@@ -74,23 +78,38 @@ final class IssueFactsReader {
 		}
 		catch (RuntimeException ex) {
 			logger.debug("Could not measure the failing jobs", ex);
-			this.ofOnlyStore = IssueFacts.unknown(this.allIssues.latestOf(null));
+			this.ofOnlyStore = Examined.unknown(this.allIssues.latestOf(null));
 		}
 		finally {
 			this.reading.set(false);
 		}
 	}
 
-	private IssueFacts readCurrentStore() {
-		return IssueFacts.read(this.workhorse, this.allIssues.latestOf(this.workhorse.currentStore().orElse(null)));
+	private Examined readCurrentStore() {
+		List<IssueOutline> issues = this.allIssues.latestOf(this.workhorse.currentStore().orElse(null));
+		return new Examined(issues, Internals.of(this.workhorse).reports().issueWatch().facts(issues));
 	}
 
-	IssueFacts factsOf(StoreSnapshot store) {
+	Examined factsOf(StoreSnapshot store) {
 		if (store.name() == null) {
 			return this.ofOnlyStore;
 		}
-		Answer<IssueFacts> answer = this.byStore.get(store.name());
-		return (answer != null) ? answer.value() : IssueFacts.unknown(store.issues());
+		Answer<Examined> answer = this.byStore.get(store.name());
+		return (answer != null) ? answer.value() : Examined.unknown(store.issues());
+	}
+
+	/**
+	 * Issues with their facts.
+	 *
+	 * @param issues the issues, which may be older than the latest ones
+	 * @param facts their facts
+	 */
+	record Examined(List<IssueOutline> issues, IssueFacts facts) {
+
+		static Examined unknown(List<IssueOutline> issues) {
+			return new Examined(issues, IssueFacts.unknown(issues));
+		}
+
 	}
 
 }

@@ -5,18 +5,17 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import dev.workhorse.autoconfigure.internal.BoundedTagValues;
 import dev.workhorse.autoconfigure.internal.CappedStates;
-import dev.workhorse.operations.Issue;
+import dev.workhorse.internal.operations.attention.IssueOutline;
+import dev.workhorse.internal.operations.attention.Issues;
+import dev.workhorse.internal.operations.attention.Kind;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.JobStatistics;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueueCount;
-import dev.workhorse.operations.QueuePause;
-import dev.workhorse.operations.UnhandledType;
-import dev.workhorse.operations.VacuumBlocker;
-import dev.workhorse.recurring.RecurringJob;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
@@ -169,16 +168,14 @@ final class JobGauges {
 		Map<Tags, Double> types = new HashMap<>();
 		Map<Tags, Double> vacuumBlockedFor = new HashMap<>();
 		for (StoreSnapshot store : stores) {
-			for (Issue issue : store.issues()) {
-				kinds.merge(
-						store.tags().and("kind", issue.kind()).and("severity", (issue.isError()) ? "error" : "warning"),
-						1.0, Double::sum);
+			for (IssueOutline issue : store.issues()) {
+				kinds.merge(store.tags().and("kind", issue.kind().label()).and("severity", issue.severity()), 1.0,
+						Double::sum);
 			}
-			store.details(UnhandledType.class)
-				.forEach((type) -> types.merge(queueTags(store, type.queue()).and("type", type.type()),
-						(double) type.jobs(), Double::sum));
+			store.issuesOf(Kind.UNHANDLED)
+				.forEach((issue) -> types.merge(typeTags(store, issue), (double) issue.jobs(), Double::sum));
 			vacuumBlockedFor.putIfAbsent(store.tags(), 0.0);
-			store.details(VacuumBlocker.class)
+			store.issuesOf(Kind.VACUUM)
 				.forEach((blocker) -> vacuumBlockedFor.merge(store.tags(),
 						(double) Duration.between(blocker.since(), store.now()).toSeconds(), Math::max));
 		}
@@ -196,11 +193,11 @@ final class JobGauges {
 	private void updateRecurringJobs(List<StoreSnapshot> stores) {
 		Map<Tags, Double> ages = new HashMap<>();
 		for (StoreSnapshot store : stores) {
-			for (RecurringJob job : store.details(RecurringJob.class)) {
-				Instant since = job.unsuccessfulSince();
+			for (IssueOutline issue : store.issuesOf(Kind.RECURRING)) {
+				Instant since = Objects.requireNonNull(issue.schedule()).unsuccessfulSince();
 				if (since != null && since.isBefore(store.now().minus(MIN_TIME_WITHOUT_SUCCESS))) {
-					ages.merge(queueTags(store, job.queue()).and("type", job.type()),
-							(double) Duration.between(since, store.now()).toSeconds(), Math::max);
+					ages.merge(typeTags(store, issue), (double) Duration.between(since, store.now()).toSeconds(),
+							Math::max);
 				}
 			}
 		}
@@ -211,8 +208,9 @@ final class JobGauges {
 		Map<Tags, Double> paused = new HashMap<>();
 		Map<Tags, Double> until = new HashMap<>();
 		for (StoreSnapshot store : stores) {
-			for (QueuePause pause : store.details(QueuePause.class)) {
-				Tags queue = queueTags(store, pause.queue());
+			for (IssueOutline issue : store.issuesOf(Kind.QUEUE_PAUSED)) {
+				IssueOutline.Pause pause = Objects.requireNonNull(issue.pause());
+				Tags queue = queueTags(store, issue);
 				paused.put(queue.and("source", pause.source()), 1.0);
 				Instant next = (pause.until() != null) ? pause.until() : pause.nextProbeAt();
 				until.merge(queue, (next != null) ? next.toEpochMilli() / 1000.0 : 0, Math::max);
@@ -225,12 +223,8 @@ final class JobGauges {
 	private void updatePausedJobs(List<StoreSnapshot> stores) {
 		Map<Tags, Double> jobs = new HashMap<>();
 		for (StoreSnapshot store : stores) {
-			for (Issue issue : store.issues()) {
-				String queue = issue.queue();
-				if (queue != null && IssueFacts.isPartPause(issue)) {
-					jobs.merge(queueTags(store, queue), (double) issue.jobs(), Double::sum);
-				}
-			}
+			store.issuesOf(Kind.PART_PAUSED)
+				.forEach((issue) -> jobs.merge(queueTags(store, issue), (double) issue.jobs(), Double::sum));
 		}
 		this.pausedJobs.update(jobs);
 	}
@@ -257,6 +251,14 @@ final class JobGauges {
 		return store.tags().and("queue", this.queueTagNames.tagValueFor(name));
 	}
 
+	private Tags queueTags(StoreSnapshot store, IssueOutline issue) {
+		return queueTags(store, Objects.requireNonNull(issue.queue()));
+	}
+
+	private Tags typeTags(StoreSnapshot store, IssueOutline issue) {
+		return queueTags(store, issue).and("type", Objects.requireNonNull(issue.type()));
+	}
+
 	private PolledGauge gauge(MultiGauge.Builder meter, MeterRegistry registry) {
 		return new PolledGauge(meter.register(registry), this.maxAge, Double::sum);
 	}
@@ -274,15 +276,15 @@ final class JobGauges {
 	 * added up
 	 */
 	record StoreSnapshot(@Nullable String name, JobStatistics statistics, Map<String, Long> retrying,
-			boolean deadLettersCapped, List<Issue> issues, Instant now, Tags tags) {
+			boolean deadLettersCapped, List<IssueOutline> issues, Instant now, Tags tags) {
 
-		StoreSnapshot with(@Nullable String name, List<Issue> issues, Duration age, Tags tags) {
+		StoreSnapshot with(@Nullable String name, List<IssueOutline> issues, Duration age, Tags tags) {
 			return new StoreSnapshot(name, this.statistics, this.retrying, this.deadLettersCapped, issues,
 					this.now.plus(age), tags);
 		}
 
-		<T> List<T> details(Class<T> type) {
-			return this.issues.stream().flatMap((issue) -> issue.details(type).stream()).toList();
+		List<IssueOutline> issuesOf(Kind kind) {
+			return this.issues.stream().filter((issue) -> issue.kind() == kind).toList();
 		}
 
 	}

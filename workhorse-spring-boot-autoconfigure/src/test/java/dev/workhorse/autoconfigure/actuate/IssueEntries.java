@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.function.Predicate;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.workhorse.internal.operations.attention.Advice;
+import dev.workhorse.internal.operations.attention.Finding;
 import dev.workhorse.internal.operations.attention.NextStep;
-import dev.workhorse.operations.Issue;
-import dev.workhorse.operations.Jobs;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,17 +29,12 @@ final class IssueEntries {
 	 * Wait for an issue, open the overview, and return the step that it shows unfolded.
 	 */
 	String read(String kind, NextStep step, Object... arguments) throws Exception {
-		Predicate<Issue> expected = (issue) -> issue.kind().equals(kind)
-				&& issue.nextStep().endsWith(step.text(arguments));
-		List<Issue> issues = Polling.await("the issue with " + step)
-			.until(() -> this.page.bean(Jobs.class).issues().items(), (found) -> found.stream().anyMatch(expected));
-		this.step = issues.stream()
-			.filter(expected)
-			.findFirst()
-			.orElseThrow()
-			.details(Advice.class)
-			.orElseThrow()
-			.step();
+		Predicate<Finding> expected = (finding) -> finding.issue().kind().equals(kind)
+				&& finding.issue().nextStep().endsWith(step.text(arguments));
+		List<Finding> findings = Polling.await("the issue with " + step)
+			.until(() -> Internals.of(this.page.bean(Workhorse.class)).reports().issues().find().items(),
+					(found) -> found.stream().anyMatch(expected));
+		this.step = findings.stream().filter(expected).findFirst().orElseThrow().advice().step();
 		this.page.open("overview").awaitText(this.step);
 		return this.step;
 	}

@@ -7,8 +7,15 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.stream.Stream;
 
+import dev.workhorse.EnqueueOptions;
 import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.operations.Excerpt;
+import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
@@ -17,8 +24,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -27,6 +37,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 
 /**
  * An application wraps {@link Jobs} in a bean that has only the methods of 0.7.0.
@@ -59,10 +71,42 @@ class OwnJobsBeanIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", "/part-pauses", "/queue-usage", "/key-queues" })
 	void viewsOfThePageLoad(String path) throws Exception {
+		assertThat(get(path)).isNotEmpty();
+	}
+
+	@Test
+	void issuesAreThoseOfTheBeanAndKeepTheirCulprits() throws Exception {
+		Workhorse node = Workhorse.builder(database.dataSource())
+			.manual()
+			.handler(HandlerDefinition.of("mail", String.class, (mail, job) -> {
+				throw new PermanentFailureException("Rejected");
+			}))
+			.build();
+		node.start();
+		try {
+			for (int job = 0; job < 5; job++) {
+				node.queue().enqueue("mail", "x", EnqueueOptions.defaults().concurrencyKey("acme"));
+				node.runNext();
+			}
+		}
+		finally {
+			node.stop(Duration.ZERO);
+		}
+
+		JsonNode issues = JsonMapper.shared().readTree(get("/issues")).get("items");
+
+		assertThat(issues.at("/0/culprit/count").asInt()).isEqualTo(5);
+		assertThat(issues.at("/1/kind").asString()).isEqualTo("budget");
+		assertThat(issues.at("/1/advice/step").asString()).isEqualTo("Add 10% more.");
+		assertThat(issues.at("/1/page/urgency").asString()).isEqualTo("attention");
+	}
+
+	private static String get(String path) throws Exception {
 		URI uri = URI.create("http://localhost:%s/actuator/workhorse%s"
 			.formatted(application.getEnvironment().getProperty("local.server.port"), path));
 		HttpResponse<String> response = http.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
 		assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+		return response.body();
 	}
 
 	@SpringBootConfiguration(proxyBeanMethods = false)
@@ -71,9 +115,19 @@ class OwnJobsBeanIntegrationTests {
 
 		@Bean
 		Jobs jobs(Workhorse workhorse) {
-			InvocationHandler wrapper = (proxy, method, arguments) -> (method.getName().equals("partPauses"))
-					? InvocationHandler.invokeDefault(proxy, method) : method.invoke(workhorse.jobs(), arguments);
+			InvocationHandler wrapper = (proxy, method, arguments) -> switch (method.getName()) {
+				case "partPauses" -> InvocationHandler.invokeDefault(proxy, method);
+				case "issues" -> withOwnIssue(workhorse.jobs().issues());
+				default -> method.invoke(workhorse.jobs(), arguments);
+			};
 			return (Jobs) Proxy.newProxyInstance(Jobs.class.getClassLoader(), new Class<?>[] { Jobs.class }, wrapper);
+		}
+
+		private static Excerpt<Issue> withOwnIssue(Excerpt<Issue> issues) {
+			Issue own = mock(Issue.class);
+			given(own.kind()).willReturn("budget");
+			given(own.nextStep()).willReturn("Add 10% more.");
+			return new Excerpt<>(Stream.concat(issues.items().stream(), Stream.of(own)).toList(), false);
 		}
 
 	}

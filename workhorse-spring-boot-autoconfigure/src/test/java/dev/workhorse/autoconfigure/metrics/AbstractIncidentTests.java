@@ -19,6 +19,10 @@ import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.internal.activity.PostgresActivity;
+import dev.workhorse.internal.operations.attention.Finding;
+import dev.workhorse.internal.operations.attention.Issues;
+import dev.workhorse.internal.operations.attention.Urgencies.Urgency;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.runtime.SteppedWorkers;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
@@ -156,10 +160,20 @@ abstract class AbstractIncidentTests {
 		return values;
 	}
 
+	boolean pageIsRed() {
+		Issues issues = Internals.of(this.web).reports().issues();
+		List<Finding> findings = issues.find().items();
+		return findings.stream()
+			.map(issues.weigh(findings)::of)
+			.anyMatch(List.of(Urgency.STOPPED, Urgency.FAILING)::contains);
+	}
+
 	static String gaugesOf(Workhorse node) {
 		PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 		node.jobs().statistics(Duration.ZERO);
-		JobStatisticsPoller poller = new JobStatisticsPoller(node, new AllIssues(node), registry,
+		AllIssues issues = new AllIssues(node);
+		issues.readAndCache();
+		JobStatisticsPoller poller = new JobStatisticsPoller(node, issues, registry,
 				new WorkhorseMetricsProperties(Duration.ofDays(1), false));
 		poller.poll();
 		String text = registry.scrape();

@@ -40,6 +40,13 @@ final class AlertCases {
 		return values;
 	}
 
+	static boolean wakesSomebody(String name) {
+		return read().get("tests")
+			.valueStream()
+			.filter((test) -> test.get("name").asString().equals(name))
+			.anyMatch((test) -> test.get("promql_expr_test").toString().contains("critical"));
+	}
+
 	private static JsonNode read() {
 		try {
 			return JsonMapper.shared().valueToTree(new Yaml().load(Files.readString(FILE)));

@@ -19,9 +19,10 @@ import dev.workhorse.autoconfigure.internal.AllIssues;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.activity.PostgresActivity;
 import dev.workhorse.internal.operations.attention.IssueLog;
+import dev.workhorse.internal.operations.attention.IssueWatch;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.worker.recording.ProgressWriter;
 import dev.workhorse.operations.Audit;
-import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.SteppedWorkers;
@@ -96,9 +97,7 @@ class HealthyWeekIntegrationTests {
 
 	private final Map<String, Integer> enqueued = new HashMap<>();
 
-	private Excerpt<Issue> issues;
-
-	private final IssueLog log = new IssueLog(() -> this.issues, null);
+	private final IssueLog log = new IssueLog(Internals.of(this.web).reports().issueWatch(), IssueWatch.MAX_AGE, null);
 
 	private Instant nextLog = START;
 
@@ -278,10 +277,9 @@ class HealthyWeekIntegrationTests {
 	private void look() {
 		finishWhatCanRun();
 		Instant now = now();
-		this.issues = new Excerpt<>(
-				this.allIssues.readAndCache().issues().stream().map(AllIssues.StoreIssue::issue).toList(), false);
-		this.issues.items()
-			.forEach((issue) -> this.seen.add((issue.isError() ? "error: " : "warning: ") + issue.summary()));
+		this.allIssues.readAndCache()
+			.issues()
+			.forEach((found) -> this.seen.add(found.issue().severity() + ": " + found.issue().summary()));
 		this.alerts.evaluate(scrape(), now);
 		if (!now.isBefore(this.nextLog)) {
 			this.nextLog = now.plus(this.log.runOnce());

@@ -102,7 +102,8 @@ class IncidentMetersIntegrationTests extends AbstractIncidentTests {
 	void handlersPauseAQueueAgainAfterEachGap() {
 		for (int pause = 0; pause < 3; pause++) {
 			run(1, "hook", Behaviour.PAUSE_QUEUE, in("hooks"));
-			assertMetersOf("handlers keep a queue paused, with gaps");
+			assertThat(scrape()).isEqualTo(AlertCases.lastValues("handlers keep a queue paused, with gaps"));
+			assertThat(pageIsRed()).as("red, although each job succeeds after one pause").isFalse();
 			pass(Duration.ofMinutes(5));
 		}
 	}
@@ -147,6 +148,7 @@ class IncidentMetersIntegrationTests extends AbstractIncidentTests {
 
 	private void assertMetersOf(String alertCase) {
 		assertThat(scrape()).isEqualTo(AlertCases.lastValues(alertCase));
+		assertThat(pageIsRed()).as("red on the page").isEqualTo(AlertCases.wakesSomebody(alertCase));
 	}
 
 }

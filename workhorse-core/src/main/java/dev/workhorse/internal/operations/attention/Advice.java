@@ -11,7 +11,7 @@ import dev.workhorse.operations.Issue;
  * @param step what to do now
  * @param more later steps and rare cases; may be empty
  */
-public record Advice(NextStep kind, String facts, String step, String more) implements InternalDetails {
+public record Advice(NextStep kind, String facts, String step, String more) {
 
 	Advice because(String facts) {
 		return new Advice(this.kind, facts.strip(), this.step, this.more);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasKeys whether a sampled job has a concurrency key
  * @param capacity how many of the queue's jobs can run at once on all nodes
  */
-public record Backlog(@Nullable Double growthPerMinute, boolean hasKeys, int capacity) implements InternalDetails {
+public record Backlog(@Nullable Double growthPerMinute, boolean hasKeys, int capacity) {
 
 	/**
 	 * Return a limit per key that leaves half of the slots to other keys. Turns alone

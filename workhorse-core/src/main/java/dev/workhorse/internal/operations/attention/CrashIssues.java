@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
-import dev.workhorse.operations.Issue;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
@@ -25,21 +24,21 @@ final class CrashIssues {
 	private CrashIssues() {
 	}
 
-	static List<Issue> find(CallerTransaction transaction) {
+	static List<Finding> find(CallerTransaction transaction) {
 		return transaction.queryMany(FIND_CRASHED,
 				new MapSqlParameterSource("max_scanned", StoppedWork.MAX_SCANNED_JOBS), (row, index) -> read(row));
 	}
 
-	private static Issue read(ResultSet row) throws SQLException {
+	private static Finding read(ResultSet row) throws SQLException {
 		long jobs = row.getLong("jobs");
 		String queue = row.getString("queue");
 		String type = row.getString("type");
 		List<UUID> ids = SqlValues.ids(row, "job_ids");
 		String named = ids.stream().map(UUID::toString).collect(Collectors.joining(", "))
 				+ ((jobs > ids.size()) ? " and more" : "");
-		String summary = "%s × %s %s in two node crashes".formatted(FoundIssue.formatCount(jobs, false), type,
+		String summary = "%s × %s %s in two node crashes".formatted(Finding.formatCount(jobs, false), type,
 				(jobs == 1) ? "was" : "were");
-		return FoundIssue.warning("crashing", summary, NextStep.CRASHING.advice(named, queue))
+		return Finding.warning(Kind.CRASHING, summary, NextStep.CRASHING.advice(named, queue))
 			.affecting(jobs, false)
 			.withQueueTypeAndStart(queue, type, null);
 	}

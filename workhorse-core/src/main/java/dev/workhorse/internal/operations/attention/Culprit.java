@@ -15,7 +15,7 @@ import dev.workhorse.internal.operations.shares.Shares;
  * @param share its part of the sample
  * @param sample the whole sample
  */
-public record Culprit(Dimension dimension, Measure measure, Share share, Shares sample) implements InternalDetails {
+public record Culprit(Dimension dimension, Measure measure, Share share, Shares sample) {
 
 	/**
 	 * Return the largest share, if it has enough of a sample that is large enough.

@@ -20,7 +20,6 @@ import dev.workhorse.internal.operations.shares.Shares;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.ErrorGroup;
 import dev.workhorse.operations.HangingJobs;
-import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.WorkerNode;
 
@@ -66,24 +65,24 @@ final class FailureCulprits {
 		this.liveNodes = SingletonSupplier.of(() -> jobs.workers().stream().filter(WorkerNode::alive).toList());
 	}
 
-	List<Issue> addTo(List<Issue> worstFirst) {
-		IdentityHashMap<Issue, Issue> explained = new IdentityHashMap<>();
-		explainFailures(worstFirst, "retrying", explained::put);
-		explainFailures(worstFirst, "failed", explained::put);
+	List<Finding> addTo(List<Finding> worstFirst) {
+		IdentityHashMap<Finding, Finding> explained = new IdentityHashMap<>();
+		explainFailures(worstFirst, Kind.RETRYING, explained::put);
+		explainFailures(worstFirst, Kind.FAILED, explained::put);
 		explainHangs(worstFirst, explained::put);
 		if (this.checks.retrying() || this.checks.failed()) {
 			explainSlowFailures(worstFirst, explained::put);
 		}
-		return worstFirst.stream().map((issue) -> explained.getOrDefault(issue, issue)).toList();
+		return worstFirst.stream().map((finding) -> explained.getOrDefault(finding, finding)).toList();
 	}
 
-	private void explainFailures(List<Issue> issues, String kind, BiConsumer<Issue, Issue> replace) {
-		List<FoundIssue> failing = select(issues,
-				(issue) -> issue.kind().equals(kind) && issue.jobs() > 1 && !failsAtAChild(issue));
+	private void explainFailures(List<Finding> issues, Kind kind, BiConsumer<Finding, Finding> replace) {
+		List<Finding> failing = select(issues,
+				(finding) -> finding.kind() == kind && finding.issue().jobs() > 1 && !failsAtAChild(finding));
 		List<ErrorGroup> groups = failing.stream()
-			.map((issue) -> issue.details(ErrorGroup.class).orElseThrow())
+			.map((finding) -> finding.issue().details(ErrorGroup.class).orElseThrow())
 			.toList();
-		List<Shares> samples = this.shares.ofFailures(groups, kind.equals("failed"));
+		List<Shares> samples = this.shares.ofFailures(groups, kind == Kind.FAILED);
 		for (int i = 0; i < failing.size(); i++) {
 			replace.accept(failing.get(i),
 					explain(failing.get(i), Measure.FAILURES, samples.get(i), groups.get(i).latestAt()));
@@ -91,60 +90,65 @@ final class FailureCulprits {
 	}
 
 	// The child is the cause, and has an issue of its own.
-	private static boolean failsAtAChild(Issue issue) {
-		return ChildFailedException.class.getName().equals(issue.details(ErrorGroup.class).orElseThrow().errorType());
+	private static boolean failsAtAChild(Finding finding) {
+		return ChildFailedException.class.getName()
+			.equals(finding.issue().details(ErrorGroup.class).orElseThrow().errorType());
 	}
 
-	private void explainHangs(List<Issue> issues, BiConsumer<Issue, Issue> replace) {
-		for (FoundIssue issue : select(issues, (each) -> each.details(HangingJobs.class).isPresent())) {
-			HangingJobs hanging = issue.details(HangingJobs.class).orElseThrow();
-			replace.accept(issue,
-					explain(issue, Measure.HANGING, this.shares.ofRunningJobs(hanging.jobIds()), hanging.startedBy()));
+	private void explainHangs(List<Finding> issues, BiConsumer<Finding, Finding> replace) {
+		for (Finding finding : select(issues, (each) -> each.issue().details(HangingJobs.class).isPresent())) {
+			HangingJobs hanging = finding.issue().details(HangingJobs.class).orElseThrow();
+			replace.accept(finding, explain(finding, Measure.HANGING, this.shares.ofRunningJobs(hanging.jobIds()),
+					hanging.startedBy()));
 		}
 	}
 
 	// An attempt that runs into a timeout first looks healthy, and then like a hang.
 	// Without this, the advice would change twice with each attempt.
-	private void explainSlowFailures(List<Issue> issues, BiConsumer<Issue, Issue> replace) {
-		List<FoundIssue> late = select(issues,
-				(issue) -> issue.kind().equals("late") && !FIXED_STEPS.contains(issue.advice().kind()));
-		Map<String, Shares> samples = this.shares.ofSlowFailures(late.stream().map(Issue::queue).toList(),
-				MIN_DURATION_OF_A_SLOW_FAILURE);
+	private void explainSlowFailures(List<Finding> issues, BiConsumer<Finding, Finding> replace) {
+		List<Finding> late = select(issues,
+				(finding) -> finding.kind().isLate() && !FIXED_STEPS.contains(finding.advice().kind()));
+		Map<String, Shares> samples = this.shares.ofSlowFailures(
+				late.stream().map((finding) -> finding.issue().queue()).toList(), MIN_DURATION_OF_A_SLOW_FAILURE);
 		Advice advice = NextStep.SLOW_FAILURES.advice().because("Attempts that fail slowly take most of its slots.");
-		for (FoundIssue issue : late) {
-			Shares sample = samples.get(issue.queue());
+		for (Finding finding : late) {
+			Shares sample = samples.get(finding.issue().queue());
 			if (sample != null) {
-				replace.accept(issue, explain(issue.withOnly(advice), Measure.FAILURES, sample, this.checks.now()));
+				Finding slow = new Finding(Kind.LATE, finding.issue(), advice, null, null).withAdvice(advice);
+				replace.accept(finding, explain(slow, Measure.FAILURES, sample, this.checks.now()));
 			}
 		}
 	}
 
-	private static List<FoundIssue> select(List<Issue> issues, Predicate<FoundIssue> condition) {
-		return issues.stream().map(FoundIssue.class::cast).filter(condition).limit(MAX_ISSUES_EXAMINED).toList();
+	private static List<Finding> select(List<Finding> issues, Predicate<Finding> condition) {
+		return issues.stream().filter(condition).limit(MAX_ISSUES_EXAMINED).toList();
 	}
 
 	/**
 	 * Add the culprit, if there is one.
 	 * @param latestAt when the latest of the attempts failed, or began to hang
 	 */
-	private FoundIssue explain(FoundIssue issue, Measure measure, Shares sample, Instant latestAt) {
+	private Finding explain(Finding finding, Measure measure, Shares sample, Instant latestAt) {
 		Optional<Culprit> key = Culprit.find(Dimension.KEY, measure, sample);
 		// A large customer also has most of the failures of a broken node.
 		Optional<Culprit> node = Culprit.find(Dimension.NODE, measure, sample)
 			.filter((found) -> found.fraction() >= MIN_FRACTION_OF_A_NODE
 					&& found.fraction() > key.map(Culprit::fraction).orElse(0.0))
-			.filter((found) -> otherNodesSucceed(found, Objects.requireNonNullElse(issue.since(), latestAt), latestAt));
+			.filter((found) -> otherNodesSucceed(found, Objects.requireNonNullElse(finding.issue().since(), latestAt),
+					latestAt));
 		if (node.isPresent()) {
-			return advise(issue, adviceForNode(issue.advice(), node.get().share().name(), latestAt)).with(node.get());
+			return advise(finding, adviceForNode(finding.advice(), node.get().share().name(), latestAt))
+				.withCulprit(node.get());
 		}
 		if (key.isPresent()) {
-			return advise(issue, adviceForKey(issue.advice(), key.get().share())).with(key.get());
+			return advise(finding, adviceForKey(finding.advice(), key.get().share())).withCulprit(key.get());
 		}
-		return (issue.type() != null) ? issue : issue.with(Culprit.find(Dimension.TYPE, measure, sample).orElse(null));
+		return (finding.issue().type() != null) ? finding
+				: finding.withCulprit(Culprit.find(Dimension.TYPE, measure, sample).orElse(null));
 	}
 
-	private static FoundIssue advise(FoundIssue issue, Advice advice) {
-		return issue.with(advice.because(issue.advice().facts()));
+	private static Finding advise(Finding finding, Advice advice) {
+		return finding.withAdvice(advice.because(finding.advice().facts()));
 	}
 
 	// A success stores no node. But if the type succeeds, and another node has had the

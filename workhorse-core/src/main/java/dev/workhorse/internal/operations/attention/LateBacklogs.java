@@ -70,28 +70,30 @@ final class LateBacklogs {
 		this.capacityByQueue = capacityByQueue;
 	}
 
-	static FoundIssue unexplainedIssue(String queue) {
-		return FoundIssue.warning("late", queue + " is late", NextStep.LATE_FOR_UNKNOWN_REASON.advice());
+	static Finding unexplainedIssue(String queue) {
+		return late(Kind.LATE, queue, NextStep.LATE_FOR_UNKNOWN_REASON.advice());
+	}
+
+	static Finding late(Kind kind, String queue, Advice advice) {
+		return Finding.warning(kind, queue + " is late", advice);
 	}
 
 	/**
 	 * Create the issue of a late queue.
 	 * @param holds why its first ready job is blocked
 	 */
-	FoundIssue issue(String queue, Instant since, List<JobHold> holds) {
-		FoundIssue issue = unexplainedIssue(queue);
+	Finding issue(String queue, Instant since, List<JobHold> holds) {
 		QueueShares shares = Objects.requireNonNull(this.sharesByQueue.get(queue));
 		Optional<JobHold> order = holds.stream().filter(this::waitsForAStoppedJob).findFirst();
 		if (order.isPresent()) {
 			JobHold hold = order.get();
 			Share first = new Share(Objects.requireNonNull(hold.concurrencyKey()), 1,
 					Objects.requireNonNull(hold.jobId()), queue);
-			return issue.with(NextStep.ORDERED.advice(first.jobId()))
-				.with(LateCause.BLOCKED_KEY)
-				.with(new Culprit(Culprit.Dimension.KEY, Culprit.Measure.ORDER, first, shares.ready()));
+			return late(Kind.LATE_BEHIND_KEY, queue, NextStep.ORDERED.advice(first.jobId()))
+				.withCulprit(new Culprit(Culprit.Dimension.KEY, Culprit.Measure.ORDER, first, shares.ready()));
 		}
 		if (holds.isEmpty() && shares.running().jobs() == 0 && !hasJustSucceeded(queue)) {
-			return issue.with(adviceWhileNothingRuns(queue)).with(LateCause.NOT_CLAIMED);
+			return late(Kind.LATE_UNCLAIMED, queue, adviceWhileNothingRuns(queue));
 		}
 		QueueCapacity capacity = Objects.requireNonNull(this.capacityByQueue.get(queue));
 		QueueTuning tuning = capacity.limits();
@@ -103,9 +105,9 @@ final class LateBacklogs {
 		Backlog backlog = new Backlog(this.pace.growthPerMinute(queue, since, tunedAt),
 				shares.ready().keyCount() + shares.running().keyCount() > 0, jobsAtOnce(queue, capacity, shares));
 		BacklogAdvice advice = new BacklogAdvice(shares, tuning, backlog, holds);
-		return issue.with(advice.advice(() -> !new PartPauseChecks(this.transaction).wouldBeRefused(queue)))
-			.with(backlog)
-			.with(advice.culprit().orElse(null));
+		return late(Kind.LATE, queue, advice.advice(() -> !new PartPauseChecks(this.transaction).wouldBeRefused(queue)))
+			.withBacklog(backlog)
+			.withCulprit(advice.culprit().orElse(null));
 	}
 
 	// A key that merely has many jobs waits for another one at each look. A job that

@@ -7,7 +7,6 @@ import java.util.stream.Collectors;
 import dev.workhorse.internal.operations.query.OpenWorkflows;
 import dev.workhorse.internal.operations.query.OpenWorkflows.StuckWorkflows;
 import dev.workhorse.operations.Excerpt;
-import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.LingeringHandler;
 import dev.workhorse.operations.QueuePause;
 
@@ -28,12 +27,12 @@ final class WorkflowIssues {
 	 * @param retriesFail whether any retrying jobs are already reported as an error; if
 	 * not, workflows that only wait for an early retry cause just a warning
 	 */
-	static Excerpt<Issue> find(OpenWorkflows open, List<Issue> queueIssues, List<LingeringHandler> lingering,
+	static Excerpt<Finding> find(OpenWorkflows open, List<Finding> queueIssues, List<LingeringHandler> lingering,
 			boolean retriesFail) {
-		boolean allReadyServed = queueIssues.stream().allMatch((issue) -> issue.kind().equals("late"));
+		boolean allReadyServed = queueIssues.stream().allMatch((finding) -> finding.kind().isLate());
 		Set<String> outages = queueIssues.stream()
-			.filter(Issue::isError)
-			.flatMap((issue) -> issue.details(QueuePause.class).map(QueuePause::queue).stream())
+			.filter((finding) -> finding.issue().isError())
+			.flatMap((finding) -> finding.issue().details(QueuePause.class).map(QueuePause::queue).stream())
 			.collect(Collectors.toSet());
 		Set<String> queuesWithTimedOutHandlers = lingering.stream()
 			.filter((handler) -> handler.cause().equals("timed-out"))
@@ -50,11 +49,12 @@ final class WorkflowIssues {
 		if (workflows == 0) {
 			return new Excerpt<>(List.of(), capped);
 		}
-		String summary = FoundIssue.formatCount(workflows, capped)
+		String summary = Finding.formatCount(workflows, capped)
 				+ ((workflows == 1) ? " workflow is stuck" : " workflows are stuck");
-		FoundIssue issue = FoundIssue.error("stuck-workflows", summary, NextStep.STUCK_WORKFLOWS.advice())
+		Finding finding = Finding
+			.of(Kind.STUCK_WORKFLOWS, !stuck.onlyRetries() || retriesFail, summary, NextStep.STUCK_WORKFLOWS.advice())
 			.affecting(workflows, capped);
-		return new Excerpt<>(List.of((stuck.onlyRetries() && !retriesFail) ? issue.asWarning() : issue), capped);
+		return new Excerpt<>(List.of(finding), capped);
 	}
 
 }

@@ -73,7 +73,7 @@ class BacklogsIntegrationTests extends AbstractFleetTests {
 		enqueue(this.web, "import", 3, ACME);
 		enqueue(this.web, "import", 2, EnqueueOptions.defaults());
 		start();
-		Culprit culprit = late().details(Culprit.class).orElseThrow();
+		Culprit culprit = this.fleet.late().culprit();
 		assertThat(culprit.sample().keys()).extracting(Share::name, Share::jobs)
 			.containsExactly(tuple("globex", 4_995L), tuple("acme", 3L));
 		assertThat(culprit.sample()).returns(5_000L, Shares::jobs).returns(true, Shares::capped);
@@ -120,8 +120,7 @@ class BacklogsIntegrationTests extends AbstractFleetTests {
 		enqueue(this.web, "unknown", 100, EnqueueOptions.defaults().concurrencyKey("initech"));
 		this.web.jobs().partPauses().pause(QueuePart.ofKey("default", "globex"), new Audit("ada", "flood"));
 		this.fleet.jump(MINUTE);
-		assertThat(late().details(Culprit.class).orElseThrow().sample().keys()).extracting(Share::name)
-			.containsExactly("acme");
+		assertThat(this.fleet.late().culprit().sample().keys()).extracting(Share::name).containsExactly("acme");
 	}
 
 	@Test
@@ -142,8 +141,7 @@ class BacklogsIntegrationTests extends AbstractFleetTests {
 			.containsExactlyInAnyOrder("kind", "isError", "summary", "nextStep", "jobs", "isCapped", "since", "queue",
 					"type", "sources");
 		assertThat(json.get("sources")).isEmpty();
-		assertThat(late + late.summary() + late.nextStep() + late.details(Culprit.class).orElseThrow())
-			.doesNotContain("globex");
+		assertThat(late + late.summary() + late.nextStep() + this.fleet.late().culprit()).doesNotContain("globex");
 	}
 
 	@Test
@@ -165,7 +163,7 @@ class BacklogsIntegrationTests extends AbstractFleetTests {
 		this.fleet.start(this.database.builder().workOn("default", 10).handler(this.imports));
 		this.fleet.workUntil(() -> this.mayEnd.getQueueLength() == 12);
 		this.fleet.jump(MINUTE);
-		assertThat(late().details(Backlog.class).orElseThrow().capacity()).isEqualTo(12);
+		assertThat(this.fleet.late().backlog().capacity()).isEqualTo(12);
 	}
 
 	@Test
@@ -198,7 +196,7 @@ class BacklogsIntegrationTests extends AbstractFleetTests {
 		this.database.jdbc().execute("alter table workhorse.activity rename kind to missing");
 		try {
 			assertThat(late().jobs()).isEqualTo(18);
-			assertThat(late().details(Culprit.class)).isEmpty();
+			assertThat(this.fleet.late().culprit()).isNull();
 		}
 		finally {
 			this.database.jdbc().execute("alter table workhorse.activity rename missing to kind");
@@ -256,8 +254,7 @@ class BacklogsIntegrationTests extends AbstractFleetTests {
 		enqueue(this.web, "import", 20, GLOBEX);
 		this.fleet.start(this.database.builder().ordered("default").handler(this.imports));
 		this.fleet.pass(Duration.ofSeconds(20));
-		assertThat(late().details(Culprit.class).orElseThrow().share()).returns(first, Share::jobId)
-			.returns("globex", Share::name);
+		assertThat(this.fleet.late().culprit().share()).returns(first, Share::jobId).returns("globex", Share::name);
 
 		this.fleet.jump(MINUTE.multipliedBy(2));
 		this.fleet.workUntil(() -> this.web.jobs().find(first).orElseThrow().state() == JobState.RUNNING);
@@ -271,7 +268,8 @@ class BacklogsIntegrationTests extends AbstractFleetTests {
 		List.of("a", "b", "c", "d").forEach((key) -> enqueue(this.web, "import", 5, ACME.concurrencyKey(key)));
 		this.fleet.start(this.database.builder().workOn("default", 8).ordered("default").handler(this.imports));
 		this.fleet.jump(MINUTE);
-		assertThat(late().details(Culprit.class).map(Culprit::dimension)).isNotEqualTo(Optional.of(Dimension.KEY));
+		assertThat(Optional.ofNullable(this.fleet.late().culprit()).map(Culprit::dimension))
+			.isNotEqualTo(Optional.of(Dimension.KEY));
 		assertThat(step()).isEqualTo(NextStep.KEYS_IN_ORDER);
 		assertThat(late().nextStep()).doesNotContain("pause");
 		endJobs(20);
@@ -313,11 +311,11 @@ class BacklogsIntegrationTests extends AbstractFleetTests {
 	}
 
 	private Double growth() {
-		return late().details(Backlog.class).orElseThrow().growthPerMinute();
+		return this.fleet.late().backlog().growthPerMinute();
 	}
 
 	private NextStep step() {
-		return late().details(Advice.class).orElseThrow().kind();
+		return this.fleet.late().advice().kind();
 	}
 
 }

@@ -2,6 +2,7 @@ package dev.workhorse.internal.operations.attention;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import dev.workhorse.EnqueueOptions;
@@ -146,9 +147,9 @@ class FailureCulpritsIntegrationTests extends AbstractFleetTests {
 	}
 
 	private List<String> culprits() {
-		return this.fleet.issues()
+		return this.fleet.findings()
 			.stream()
-			.map((issue) -> issue.details(Culprit.class)
+			.map((finding) -> Optional.ofNullable(finding.culprit())
 				.map((found) -> found.dimension() + " " + found.share().name())
 				.orElse("nobody"))
 			.toList();

@@ -24,7 +24,7 @@ class IssueLogIntegrationTests extends AbstractFleetTests {
 
 	private final Logs logs = new Logs();
 
-	private final IssueLog log = new IssueLog(this.web.jobs()::issues, null);
+	private final IssueLog log = this.fleet.newLog();
 
 	@AfterEach
 	void closeLogs() {

@@ -70,7 +70,7 @@ class PausedHangsIntegrationTests extends AbstractProviderTests {
 		start(1, this.mail);
 		hang(1, enqueue(3));
 		this.fleet.jump(Duration.ofSeconds(11));
-		assertThat(issue("late").details(LateCause.class)).isEmpty();
+		assertThat(this.fleet.late().hasStopped()).isFalse();
 		this.jobs.pause("default", ADA);
 		this.fleet.jump(Duration.ofSeconds(100));
 		assertThat(kinds()).containsExactly("paused");

@@ -53,7 +53,7 @@ class SlowFailuresIntegrationTests extends AbstractFleetTests {
 		timeOutOnce((job) -> "initech", attempts);
 		assertThat(stepsDuringAnAttempt()).containsOnly(NextStep.FAILING_KEY);
 		assertThat(late().details(HangingJobs.class)).as("as in 0.7.0").isPresent();
-		assertThat(late().details(LateCause.class)).isEmpty();
+		assertThat(this.fleet.late().hasStopped()).isFalse();
 
 		this.web.jobs().partPauses().pause(QueuePart.ofKey("default", "initech"), new Audit("ada", "timeouts"));
 		assertThat(step()).isEqualTo(NextStep.HANGING_KEY_PAUSED);
@@ -114,7 +114,7 @@ class SlowFailuresIntegrationTests extends AbstractFleetTests {
 	}
 
 	private NextStep step() {
-		return late().details(Advice.class).orElseThrow().kind();
+		return this.fleet.late().advice().kind();
 	}
 
 }

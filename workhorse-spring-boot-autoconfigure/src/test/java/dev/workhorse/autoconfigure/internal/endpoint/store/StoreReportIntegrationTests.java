@@ -50,9 +50,9 @@ class StoreReportIntegrationTests {
 
 	@Test
 	void quietStoreTakesThreeStatements() {
-		workhorse.inStore("globex", () -> StoreReport.read(workhorse.jobs()));
+		workhorse.inStore("globex", () -> StoreReport.read(workhorse));
 		counter.reset();
-		workhorse.inStore("globex", () -> StoreReport.read(workhorse.jobs()));
+		workhorse.inStore("globex", () -> StoreReport.read(workhorse));
 		assertThat(counter.sql()).hasSize(3);
 	}
 
