@@ -1,8 +1,7 @@
 -- Counts unfinished jobs by queue and state, with limits that bound the cost. Ready jobs are counted up to :max_rows
 -- per queue, for up to 1,000 queues. Running jobs, jobs that are due later, and jobs that wait for other jobs are each
 -- counted up to :max_rows for all queues together, so a queue can be missing once that limit is reached.
--- Jobs of a paused type or key do not count as ready. If :max_rows jobs are not parked, all of these count, because a
--- worker must park the paused ones before anybody can see what is behind them.
+-- Jobs of a paused type or key do not count as ready. See measure_demand for the exception.
 -- Locks: none.
 -- Indexes: job_run_ready_idx, job_run_running_idx, job_run_scheduled_idx, job_run_after_uq, part_pause_end_idx.
 with recursive head as (
@@ -52,8 +51,7 @@ later as (
 select head.queue, 'ready' as state, case when head.queue in (
   \ir partly-paused-queues.part.sql
 ) then (
-  select count(*) - case when count(*) < :max_rows then count(*) filter (where paused) else 0 end
-  from workhorse.jobs_to_claim(head.queue, :max_rows)
+  select jobs from workhorse.measure_demand(head.queue, :max_rows)
 ) else (
   select count(*)
   from (

@@ -15,8 +15,8 @@ unsuccessful as (
   union all
   select
     job_id, queue, type, null,
-    case when concurrency_key is not null and (
-      select holds_key and attempt - cast(worker is not null as integer) >= cast(:min_attempts as integer)
+    case when concurrency_key is not null and holds_key and (
+      select attempt - cast(worker is not null as integer) >= cast(:min_attempts as integer)
       from workhorse.job_run
       where job_id = retrying.job_id
     ) then (

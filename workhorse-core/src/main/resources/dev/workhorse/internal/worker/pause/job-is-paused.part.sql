@@ -9,6 +9,8 @@
     select queue, concurrency_key from workhorse.part_pause where type = '' and until > (select workhorse.clock())
   )
   or (run.queue, run.type, coalesce(run.concurrency_key, '')) in (
-    select queue, type, concurrency_key from workhorse.part_pause where until > (select workhorse.clock())
+    select queue, type, concurrency_key
+    from workhorse.part_pause
+    where type <> '' and concurrency_key <> '' and until > (select workhorse.clock())
   )
 )
