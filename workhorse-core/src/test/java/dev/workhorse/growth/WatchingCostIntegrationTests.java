@@ -44,9 +44,10 @@ class WatchingCostIntegrationTests extends AbstractGrowthTests {
 	@Test
 	void pausedKeyAddsLessThanTwoScansOfTheBacklogAndNoTemporaryFile() {
 		seedBacklog(Jobs.COUNT_LIMIT, "'customer-' || n % 1000");
-		long scan = this.jdbc.queryForObject("""
-				select sum(relpages) from pg_class
-				where relname in ('job_run', 'job_run_ready_idx') and relnamespace = cast('workhorse' as regnamespace)""",
+		long scan = this.jdbc.queryForObject(
+				"""
+						select sum(relpages) from pg_class
+						where relname in ('job_run', 'job_run_ready_idx') and relnamespace = cast('workhorse' as regnamespace)""",
 				Long.class);
 		assertThat(this.jobs.issues().items()).extracting(Issue::kind).contains("late");
 		long look = blocks(this::look);
@@ -101,7 +102,8 @@ class WatchingCostIntegrationTests extends AbstractGrowthTests {
 	void oldestJobIsFoundBehindManyPausedOrMoreUrgentOnes() {
 		seedBacklog(400, "case when n <= 150 then 'acme' else 'other' end");
 		pause("acme");
-		Instant oldest = this.jdbc.queryForObject("select min(run_at) from workhorse.job_run where concurrency_key = 'other'",
+		Instant oldest = this.jdbc.queryForObject(
+				"select min(run_at) from workhorse.job_run where concurrency_key = 'other'",
 				(row, index) -> row.getTimestamp(1).toInstant());
 		assertThat(this.jobs.oldestReady()).containsEntry("default", oldest);
 		sql("update workhorse.job_run set priority = 1 where run_at > cast(? as timestamptz)", oldest.toString());
@@ -133,7 +135,12 @@ class WatchingCostIntegrationTests extends AbstractGrowthTests {
 	}
 
 	private long jobsOfPauseIssue() {
-		return this.jobs.issues().items().stream().filter((issue) -> issue.kind().equals("paused")).mapToLong(Issue::jobs).sum();
+		return this.jobs.issues()
+			.items()
+			.stream()
+			.filter((issue) -> issue.kind().equals("paused"))
+			.mapToLong(Issue::jobs)
+			.sum();
 	}
 
 	private void pause(String key) {
@@ -142,7 +149,8 @@ class WatchingCostIntegrationTests extends AbstractGrowthTests {
 
 	private long temporaryFiles() {
 		this.jdbc.execute("select pg_stat_force_next_flush()");
-		return this.jdbc.queryForObject("select temp_files from pg_stat_database where datname = current_database()", Long.class);
+		return this.jdbc.queryForObject("select temp_files from pg_stat_database where datname = current_database()",
+				Long.class);
 	}
 
 	private void seedBacklog(int count, String keyOfN) {
@@ -150,7 +158,8 @@ class WatchingCostIntegrationTests extends AbstractGrowthTests {
 		sql("""
 				insert into workhorse.job_run (job_id, queue, type, state, priority, run_at, concurrency_key)
 				select id, queue, type, 'ready', 0, created_at, %s
-				from (select *, cast(payload as integer) as n from workhorse.job order by id) as job""".formatted(keyOfN));
+				from (select *, cast(payload as integer) as n from workhorse.job order by id) as job"""
+			.formatted(keyOfN));
 		sql("vacuum analyze workhorse.job, workhorse.job_run");
 	}
 

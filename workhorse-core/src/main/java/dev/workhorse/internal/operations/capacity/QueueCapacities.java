@@ -44,6 +44,13 @@ public final class QueueCapacities {
 	}
 
 	/**
+	 * Return only the limits of each queue, which takes one statement.
+	 */
+	public Map<String, QueueTuning> limits(Set<String> queues) {
+		return this.overrides.find(queues);
+	}
+
+	/**
 	 * Return the database's time, against which the wait of a queue's jobs is measured.
 	 */
 	public Instant now() {
