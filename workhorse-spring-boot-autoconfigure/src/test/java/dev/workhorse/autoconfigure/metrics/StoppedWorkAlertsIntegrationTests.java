@@ -36,6 +36,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 /**
  * Stops work in each known way, and feeds a node's real meters to the shipped alerts.
  * They must turn critical, and stay so until work goes on or an operator pauses it. The
@@ -324,6 +326,7 @@ class StoppedWorkAlertsIntegrationTests extends AbstractIncidentTests {
 	private void turnsCritical(int withinMinutes, String... alerts) {
 		watch(withinMinutes + 20);
 		this.replay.expect(20, "critical", alerts);
+		assertThat(pageIsRed()).as("red on the page").isTrue();
 		expectCritical(5, alerts);
 	}
 
