@@ -50,8 +50,12 @@ class FailurePageIntegrationTests {
 		assertThat(browser.text()).contains("Steps undone by its failure handler").doesNotContain("Run again…");
 		page.inspect("failure-compensated");
 		assertThat(page.open("overview").awaitText("1 job cannot run again")).doesNotContain("again…");
-		assertThat(page.open("failed").awaitText("Start over")).doesNotContain("again…");
-		page.open("job/" + order).awaitText("so it can only start over");
+		assertThat(page.open("failed").awaitText("failure job has succeeded")).contains("Start over")
+			.doesNotContain("again…", "none yet");
+		page.inspect("failure-follow-up");
+		browser.click("failure job");
+		browser.click("a failed job");
+		browser.awaitText("so it can only start over");
 		browser.click("Start over…");
 		page.confirm("Start over");
 		browser.awaitText("It will run again as a new job");

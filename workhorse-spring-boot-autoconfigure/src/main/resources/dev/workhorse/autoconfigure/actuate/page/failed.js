@@ -4,6 +4,7 @@ import { html, useState } from './preact.js';
 import { get } from './api.js';
 import { many, number } from './format.js';
 import { ErrorText } from './error.js';
+import { FailureJobState } from './failure.js';
 import { link } from './route.js';
 import { HowToAct, mayAct } from './question.js';
 import { Filter, Field, JobLink, Next, Table, Tags, Time, TimeField } from './parts.js';
@@ -39,10 +40,13 @@ const groupColumns = (filter) => [
     <${Choices} deadLetters jobs=${group.jobs - group.heldByFailureHandler} filter=${ofGroup(group, filter)} />` },
   ];
 
-const became = ({ redrivenAs, newerJob }) => {
+function became({ redrivenAs, newerJob }, failureJob) {
   const next = redrivenAs.at(-1) ?? newerJob;
-  return next ? html`<${JobLink} id=${next}>${newerJob ? 'replaced' : 'started over'}<//>` : 'none yet';
-};
+  if (next) {
+    return html`<${JobLink} id=${next}>${newerJob ? 'replaced' : 'started over'}<//>`;
+  }
+  return failureJob ? html`<${FailureJobState} ...${failureJob} />` : 'none yet';
+}
 
 const isOpen = ({ redrivenAs, newerJob }) => redrivenAs.length === 0 && !newerJob;
 
@@ -58,7 +62,7 @@ export function View({ route: { filter }, data: { failures, capped, letters } })
     { name: 'error', kind: 'main', cell: ErrorText },
     { name: 'attempts', kind: 'number wide', cell: ({ attempt }) => attempt },
     { name: 'failed', kind: 'number', cell: ({ failedAt }) => html`<${Time} at=${failedAt} />` },
-    { name: 'follow-up', kind: 'wide', cell: became },
+    { name: 'follow-up', kind: 'wide', cell: (letter) => became(letter, letters.page?.failureJobs[letter.id]) },
   ];
   return html`
     <h1>Failed</h1>

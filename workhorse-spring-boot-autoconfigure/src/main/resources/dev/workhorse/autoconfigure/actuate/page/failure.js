@@ -31,6 +31,9 @@ function consequence(job) {
   return job.compensated && 'Steps of this job were undone, so it can only start over.';
 }
 
+/** @param {{ id: string, state: string }} failure */
+export const FailureJobState = ({ id, state }) => html`<${JobLink} id=${id}>failure job<//> ${ENDS[state] ?? 'has not finished'}`;
+
 /** @param {{ job: Job }} props */
 export function Failure({ job }) {
   const { state, failure, failureOf, compensated } = job;
@@ -39,5 +42,5 @@ export function Failure({ job }) {
   }
   return (failure || compensated) && html`
     <p>${failure && html`${state === 'failed' ? 'Its' : 'After an earlier failure, its'}${' '}
-      <${JobLink} id=${failure.id}>failure job<//> ${ENDS[failure.state] ?? 'has not finished'}. `}${consequence(job)}</p>`;
+      <${FailureJobState} ...${failure} />. `}${consequence(job)}</p>`;
 }
