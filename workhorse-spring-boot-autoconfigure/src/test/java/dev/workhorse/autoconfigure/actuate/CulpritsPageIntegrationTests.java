@@ -122,7 +122,7 @@ class CulpritsPageIntegrationTests {
 	void keyWhoseBacklogKeepsGrowingIsPaused(String limit) throws Exception {
 		importsTakeLong();
 		enqueue("import", "slow", 12, of("globex"));
-		fallBehind(1, QUEUE + limit);
+		fallBehind(1, QUEUE + limit, "workhorse.worker.queues.other.concurrency=1");
 		enqueue("import", "slow", 150, of("globex"));
 		this.workers.pass(MINUTE);
 		this.issues.read("late", NextStep.KEY_AT_LIMIT);
@@ -174,6 +174,45 @@ class CulpritsPageIntegrationTests {
 		assertAllDone();
 	}
 
+	@ParameterizedTest
+	@CsvSource({ ", true", ", false", "globex, true" })
+	void pausedJobsThatFillTheSlotsAreAwaitedOrAborted(String key, boolean abort) throws Exception {
+		importsTakeLong();
+		enqueue("import", "slow", 30, (key != null) ? of(key) : EnqueueOptions.defaults());
+		enqueue("mail", "quick", 2, EnqueueOptions.defaults());
+		fallBehind(4, FOUR_SLOTS);
+		this.jobs.partPauses()
+			.pause((key != null) ? QueuePart.ofKey("default", key) : QueuePart.ofType("default", "import"), AUDIT);
+		this.issues.read("late", NextStep.FLOOD_PAUSED);
+		assertThat(this.issues.text()).doesNotContain("Pause");
+		if (abort) {
+			takeStep("Abort and run again…");
+			page.completeBulkAction("Abort 4 jobs and run again");
+		}
+		else {
+			this.slowJobsThatMayEnd.release(4);
+		}
+		Polling.await("the other jobs").until(() -> quickJobsDone() == 2);
+		resume();
+		assertAllDone();
+	}
+
+	@Test
+	void oneFailureAmongSuccessesIsAmberBelowAQueueInWhichNothingRuns() throws Exception {
+		enqueue("mail", "broken", 1, EnqueueOptions.defaults().maxAttempts(1));
+		this.workers.deploy(this.handlers, QUEUE + "concurrency=1");
+		Polling.await("the failure").until(this.jobs::countLive, List::isEmpty);
+		enqueue("mail", "quick", 20, EnqueueOptions.defaults());
+		Polling.await("the successes").until(this.jobs::countLive, List::isEmpty);
+		this.workers.stop();
+		enqueue("pdf", "slow", 2, EnqueueOptions.defaults());
+		fallBehind(1, QUEUE + "concurrency=1");
+		this.workers.pass(MINUTE);
+		this.issues.read("late", NextStep.BLOCKED);
+		assertThat(this.issues.headlines()).containsExactly("bad: default hangs and is late", "warn: 1 × mail failed");
+		assertThat(this.issues.strongestButton()).as("for one stuck job").isEqualTo("Abort and run again…");
+	}
+
 	@Test
 	void annotatedPayloadNamesTheCustomerAsTheHintSaysAndARedeliveryIsStillReplayed() throws Exception {
 		importsTakeLong();
@@ -220,24 +259,23 @@ class CulpritsPageIntegrationTests {
 		Polling.await("the other key").until(() -> this.done.size() == 1);
 		this.issues.read("retrying", NextStep.FAILING_KEY_PAUSED);
 		takeStep("Show pauses");
-		Polling.await("the pauses").until(() -> !this.browser.text().contains("need attention"));
+		Polling.await("the pauses").until(() -> !this.browser.text().contains(" attention"));
 		this.browser.click("Resume…");
 		page.confirm("Resume");
 		assertAllDone();
 	}
 
 	@Test
-	void typeThatIsPausedInManyQueuesIsOneEntry() throws Exception {
+	void typeThatIsPausedInManyQueuesIsOneRow() throws Exception {
 		IntStream.range(0, 11)
 			.forEach((queue) -> this.jobs.partPauses().pause(QueuePart.ofType("queue-" + queue, "mail"), AUDIT));
 		enqueue("mail", "quick", 3, EnqueueOptions.defaults().queue("queue-7"));
 		this.workers.deploy(this.handlers, "workhorse.worker.queues.queue-7.concurrency=1");
 		assertThat(page.open("queues").awaitText("queue-7")).containsSubsequence("queue-7", "default", "queue-0");
-		this.issues.read("paused", NextStep.PART_PAUSED);
-		assertThat(this.browser.text()).contains("One issue needs attention", "mail has pauses in 11 queues",
-				"3 ready");
-		view("11 pauses, latest first");
-		this.browser.click("Resume mail in 11 queues…");
+		assertThat(page.open("").awaitText("Some work is paused")).contains("Paused: 1 type.")
+			.containsOnlyOnce("bob: maintenance")
+			.containsPattern("you resume it\\s+3");
+		this.browser.click("Resume…");
 		page.confirm("Resume");
 		assertAllDone();
 	}
@@ -307,7 +345,7 @@ class CulpritsPageIntegrationTests {
 		enqueue("webhook", "broken", 12, of("initech"));
 		enqueue("mail", "broken", 1, EnqueueOptions.defaults().maxAttempts(1));
 		enqueue("mail", "broken", 11, EnqueueOptions.defaults());
-		this.jobs.pause("reports", AUDIT);
+		page.bean(Queue.class).enqueue("report", "");
 		this.workers.add(this.handlers.subList(0, 4), "workhorse.worker.queues.imports.concurrency=4",
 				"workhorse.worker.queues.pdf.concurrency=4");
 		awaitJobs("scheduled", 33);
@@ -320,8 +358,7 @@ class CulpritsPageIntegrationTests {
 		this.issues.read("retrying", NextStep.RETRYING);
 		assertThat(this.issues.strongestButton()).isEqualTo("View");
 		assertThat(this.browser.awaitText("Seven issues")).contains("done in about 3 min");
-		assertThat(this.browser.run("document.querySelector('.issues > li').innerText").asText())
-			.startsWith("pdf hangs");
+		assertThat(this.issues.headlines()).startsWith("bad: No handler for report", "bad: pdf hangs and is late");
 		page.inspect("seven-issues");
 		assertThat(issuesInView(1280, 720)).isEqualTo(7);
 		assertThat(issuesInView(390, 750)).isGreaterThanOrEqualTo(4);

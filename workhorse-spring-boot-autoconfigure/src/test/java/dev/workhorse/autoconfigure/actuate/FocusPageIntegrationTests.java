@@ -133,20 +133,21 @@ class FocusPageIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "a", "b" })
-	void updateThatReordersTheIssuesKeepsTheFocus(String focused) throws Exception {
+	void updateThatReordersTheRowsKeepsTheFocus(String focused) throws Exception {
 		this.jobs.pause("a", AUDIT);
 		this.jobs.pause("b", AUDIT);
 		this.browser = page.open("");
-		this.browser.awaitText("a is paused");
+		this.browser.awaitText("the queue a");
 		this.browser.run("""
-				[...document.querySelectorAll('.concerns li')].find((issue) => issue.innerText.startsWith('%s is'))
+				[...document.querySelectorAll('.pauses tr')].find((row) => row.innerText.startsWith('the queue %s'))
 				  .querySelector('button').focus()""".formatted(focused));
 		UUID job = this.queue.enqueue("first", 1, EnqueueOptions.defaults().queue("b"));
 		update();
-		assertThat(this.browser.awaitText("– 1 ready")).containsSubsequence("b is paused", "a is paused");
+		Polling.await("the new order")
+			.untilAsserted(() -> assertThat(this.browser.text()).containsSubsequence("the queue b", "the queue a"));
 		this.jobs.cancel(job, AUDIT);
-		assertThat(this.browser.run("document.activeElement.closest('li')?.innerText").asText())
-			.startsWith(focused + " is paused");
+		assertThat(this.browser.run("document.activeElement.closest('tr')?.innerText").asText())
+			.startsWith("the queue " + focused);
 	}
 
 	private void open(String button) throws Exception {

@@ -39,6 +39,38 @@ final class IssueEntries {
 		return this.step;
 	}
 
+	/**
+	 * Open the overview, and wait for the row that has a text.
+	 */
+	void read(String text) throws Exception {
+		this.step = text;
+		this.page.open("overview").awaitText(text);
+	}
+
+	/**
+	 * Return the style and the headline of each row.
+	 */
+	List<String> headlines() throws Exception {
+		return this.page.browser()
+			.run("""
+					[...document.querySelectorAll('.issues > li')]
+					  .map((row) => `${row.classList[0]}: ${row.querySelector('strong').innerText}`).join('\\n')""")
+			.asText()
+			.lines()
+			.toList();
+	}
+
+	/**
+	 * Resume the row of the table of pauses that has a text.
+	 */
+	void resume(String pause) throws Exception {
+		this.page.browser().awaitText(pause);
+		this.page.browser().run("""
+				[...document.querySelectorAll('.pauses tr')].find((row) => row.innerText.includes(`%s`))
+				  .querySelector('button').click()""".formatted(pause));
+		this.page.confirm("Resume");
+	}
+
 	String text() throws Exception {
 		return ofEntries("[0].innerText").asText();
 	}

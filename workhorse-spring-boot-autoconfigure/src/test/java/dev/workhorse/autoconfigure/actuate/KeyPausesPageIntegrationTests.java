@@ -179,9 +179,8 @@ class KeyPausesPageIntegrationTests {
 	void resumeFindsThePausesThatTheViewHidesAndLeavesOtherKeys() throws Exception {
 		pauseAcmeIn("bulk", "default", "mail");
 		this.jobs.partPauses().pause(QueuePart.ofKey("mail", "globex"), AUDIT);
-		assertThat(page.open("overview").awaitText("Types or keys are paused in 3 queues")).contains("One issue");
-		this.browser.click("View");
-		this.browser.awaitText("4 pauses, latest first");
+		assertThat(page.open("overview").awaitText("Paused: 2 keys.")).contains("Some work is paused",
+				"the key ****** in bulk, default, mail", "the key ****** in mail");
 		page.open("queue/bulk").click("Resume…");
 		this.browser.awaitText("mail – bob: unpaid");
 		this.jobs.partPauses().resume(QueuePart.ofKey("default", "acme"), AUDIT);
@@ -195,6 +194,7 @@ class KeyPausesPageIntegrationTests {
 		pauseAcmeIn("bulk", "default");
 		send("webhook", "mail", "acme");
 		Polling.await("the handler's pause").until(() -> parts().size() == 3);
+		assertThat(page.open("overview").awaitText("Paused: 1 key.")).contains("bob: unpaid", "the handler of webhook");
 		page.open("queue/bulk").click("Resume…");
 		this.browser.awaitText("mail – the handler of webhook");
 		page.inspect("resume-key");

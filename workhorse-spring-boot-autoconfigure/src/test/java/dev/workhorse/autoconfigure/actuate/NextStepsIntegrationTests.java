@@ -24,6 +24,7 @@ import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.internal.operations.attention.NextStep;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
@@ -251,9 +252,8 @@ class NextStepsIntegrationTests {
 		this.jobs.pause("default", AUDIT);
 		deploy();
 		send("ada", OPTIONS);
-		read("paused", NextStep.PAUSED_BY_OPERATOR);
-		choose("Resume…");
-		confirm("Resume");
+		readPause(NextStep.PAUSED_BY_OPERATOR);
+		act("Resume…", "Resume");
 		assertSent("ada");
 	}
 
@@ -264,10 +264,9 @@ class NextStepsIntegrationTests {
 		this.jobs.pause("default", this.workers.now().plus(HOUR), AUDIT);
 		deploy();
 		send("ada", OPTIONS);
-		read("paused", NextStep.PAUSED_UNTIL);
+		readPause(NextStep.PAUSED_UNTIL);
 		if (earlier) {
-			choose("Resume…");
-			confirm("Resume");
+			act("Resume…", "Resume");
 		}
 		else {
 			this.workers.pass(DAY);
@@ -839,6 +838,12 @@ class NextStepsIntegrationTests {
 	 */
 	private void read(String kind, NextStep step, Object... arguments) throws Exception {
 		this.advice = this.issues.read(kind, step, arguments);
+	}
+
+	private void readPause(NextStep step) throws Exception {
+		assertThat(this.jobs.issues().items()).extracting(Issue::nextStep).containsExactly(step.text());
+		assertThat(page.open("").awaitText("Some work is paused")).contains("Paused: 1 queue.", "the queue default")
+			.containsOnlyOnce("bob: maintenance");
 	}
 
 	/**

@@ -123,7 +123,9 @@ class OutagePageIntegrationTests {
 		assertThat(page.open("").awaitText("tax is paused")).doesNotContain("No route", "View fail");
 		this.jobs.pause("tax", audit);
 		UUID held = this.queue.enqueue("tax.report", 3, options);
-		browser.click("View ready jobs");
+		browser.awaitText("the queue tax");
+		browser.click("tax");
+		browser.click("Show jobs");
 		browser.awaitText(held.toString().substring(24));
 		this.jobs.cancel(held, audit);
 		this.jobs.resume("tax");

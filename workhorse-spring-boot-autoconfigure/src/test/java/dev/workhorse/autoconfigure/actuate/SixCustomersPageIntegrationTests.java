@@ -75,7 +75,8 @@ class SixCustomersPageIntegrationTests {
 		Polling.await("a paused job in each queue")
 			.until(() -> this.jobs.partPauses().list().stream().map(PartPause::waitingJobs).toList(),
 					List.of(1L, 1L, 1L, 1L, 1L)::equals);
-		page.open("overview").awaitText("are paused in 5 queues");
+		assertThat(page.open("overview").awaitText("Paused: 1 key."))
+			.contains("the key acme in billing, default, mail, reports, stock");
 		page.inspect("paused-customer");
 		assertThat(this.shop.started).filteredOn((job) -> job.startsWith("acme")).containsExactly("acme order 0");
 

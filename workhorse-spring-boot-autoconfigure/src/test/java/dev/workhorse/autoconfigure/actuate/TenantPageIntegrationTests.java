@@ -21,6 +21,7 @@ import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.QueuePart;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.JobStore;
 import dev.workhorse.runtime.JobStores;
@@ -65,7 +66,10 @@ class TenantPageIntegrationTests {
 		assertHealthAndMetersAgree(all);
 
 		Browser browser = page.open("");
-		Polling.await("the list").until(() -> texts(browser, ".store-issues a"), all::equals);
+		Polling.await("the list")
+			.until(() -> texts(browser, ".store-issues a"), List.of("10 × crm.sync are being retried",
+					"No handler for label.print", "3 × invoice.send failed", "reports is paused")::equals);
+		assertThat(texts(browser, ".store-issues .intended a")).containsExactly("reports is paused");
 		assertThat(browser.text()).contains("2 of 3 stores need attention")
 			.containsSubsequence("zenith", "acme", "globex", "No issues");
 		page.inspect("stores");
@@ -74,7 +78,7 @@ class TenantPageIntegrationTests {
 		browser.click("3 × invoice.send failed");
 		Polling.await("the overview")
 			.until(() -> texts(browser, ".concerns strong"),
-					List.of("No handler for label.print", "3 × invoice.send failed", "reports is paused")::equals);
+					List.of("No handler for label.print", "3 × invoice.send failed")::equals);
 		browser.click("Stores");
 		browser.click("zenith");
 		browser.click("Jobs");
@@ -98,7 +102,11 @@ class TenantPageIntegrationTests {
 			this.workhorse.recurringJobs().put("sync", "crm.sync", 1, Recurrence.cron("0 0 0 1 1 *").zone("UTC"));
 			return this.workhorse.recurringJobs().pause("sync", new Audit("ada", "audit"));
 		});
-		page.open("").awaitText("1 recurring job does not run");
+		this.workhorse.inStore("globex",
+				() -> this.workhorse.jobs()
+					.partPauses()
+					.pause(QueuePart.ofType("default", "crm.sync"), new Audit("ada", "audit")));
+		assertThat(page.open("").awaitText("crm.sync is paused in default")).contains("1 recurring job does not run");
 	}
 
 	private void assertSlowStoreIsNoIssue(Browser browser) throws Exception {

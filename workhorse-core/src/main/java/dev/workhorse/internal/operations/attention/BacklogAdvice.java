@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import dev.workhorse.internal.operations.attention.Culprit.Dimension;
 import dev.workhorse.internal.operations.attention.Culprit.Measure;
@@ -67,6 +70,19 @@ final class BacklogAdvice {
 		return culprit(Dimension.KEY).or(this::oneOfSeveralKeys).or(() -> culprit(Dimension.TYPE));
 	}
 
+	/**
+	 * Return the key or type that still fills the slots after its pause. The sample of
+	 * ready jobs has no paused ones, so a culprit that appears there is only partly
+	 * paused.
+	 */
+	Optional<Culprit> pausedCulprit(Predicate<UUID> isPaused) {
+		return Stream.of(Dimension.KEY, Dimension.TYPE)
+			.flatMap((dimension) -> Culprit.find(dimension, Measure.SLOTS, this.shares.running()).stream())
+			.filter((culprit) -> hogsSlots(culprit) && readyJobsOf(culprit) == 0
+					&& isPaused.test(culprit.share().jobId()))
+			.findFirst();
+	}
+
 	// The largest of several equal keys would change at each look, so this goes by name.
 	private Optional<Culprit> oneOfSeveralKeys() {
 		boolean limited = (isHeldBy("rate-limit-per-key") || moreSlotsWouldStayIdle()) && !manyKeysWait();
@@ -98,13 +114,17 @@ final class BacklogAdvice {
 			.or(() -> Culprit.find(dimension, Measure.BACKLOG, this.shares.ready()));
 	}
 
-	private boolean hogsSlots(Culprit culprit) {
-		long ready = culprit.dimension()
+	private long readyJobsOf(Culprit culprit) {
+		return culprit.dimension()
 			.of(this.shares.ready())
 			.stream()
 			.filter((share) -> share.name().equals(culprit.share().name()))
 			.mapToLong(Share::jobs)
 			.sum();
+	}
+
+	private boolean hogsSlots(Culprit culprit) {
+		long ready = readyJobsOf(culprit);
 		return culprit.share().jobs() > this.backlog.suggestedLimitPerKey()
 				&& culprit.fraction() - (double) ready / this.shares.ready().jobs() >= MIN_EXCESS_OF_SLOTS;
 	}

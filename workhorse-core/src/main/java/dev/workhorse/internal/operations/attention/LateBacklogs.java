@@ -105,8 +105,13 @@ final class LateBacklogs {
 		Backlog backlog = new Backlog(this.pace.growthPerMinute(queue, since, tunedAt),
 				shares.ready().keyCount() + shares.running().keyCount() > 0, jobsAtOnce(queue, capacity, shares));
 		BacklogAdvice advice = new BacklogAdvice(shares, tuning, backlog, holds);
-		return late(Kind.LATE, queue, advice.advice(() -> !new PartPauseChecks(this.transaction).wouldBeRefused(queue)))
-			.withBacklog(backlog)
+		PartPauseChecks pauses = new PartPauseChecks(this.transaction);
+		Optional<Culprit> paused = advice.pausedCulprit(pauses::isPaused);
+		if (paused.isPresent()) {
+			return late(Kind.LATE, queue, NextStep.FLOOD_PAUSED.advice()).withBacklog(backlog)
+				.withCulprit(paused.get());
+		}
+		return late(Kind.LATE, queue, advice.advice(() -> !pauses.wouldBeRefused(queue))).withBacklog(backlog)
 			.withCulprit(advice.culprit().orElse(null));
 	}
 

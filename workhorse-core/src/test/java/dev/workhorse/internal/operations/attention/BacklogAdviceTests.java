@@ -53,6 +53,15 @@ class BacklogAdviceTests {
 			.map((key) -> key.share().name())).isEqualTo(Optional.ofNullable(culprit));
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "a:700, true, true", "a:700, false, false", "a:700 b:100, true, false" })
+	void keyInTheSlotsIsPausedOnlyIfNoneOfItsJobsCanStart(String ready, boolean sampledJobIsPaused, boolean expected) {
+		QueueLimits none = QueueLimits.none();
+		BacklogAdvice advice = new BacklogAdvice(new QueueShares(shares(ready), shares("b:16")),
+				new Tuning(none, false, none, none, List.of()), new Backlog(null, true, 16), List.of());
+		assertThat(advice.pausedCulprit((job) -> sampledJobIsPaused).isPresent()).isEqualTo(expected);
+	}
+
 	private static Shares shares(String byKey) {
 		List<Share> keys = Stream.of(byKey.split(" "))
 			.map((share) -> share(share.substring(0, 1), Long.parseLong(share.substring(2))))

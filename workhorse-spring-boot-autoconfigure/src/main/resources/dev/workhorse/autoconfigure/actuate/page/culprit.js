@@ -34,7 +34,7 @@ const SHARES = {
 const version = (node) => (node?.applicationVersion ? ` (${node.applicationVersion})` : '');
 
 /**
- * @param {import('./concerns.js').Issue & { culprit: Culprit }} issue
+ * @param {import('./incidents.js').Issue & { culprit: Culprit }} issue
  * @param {Node[]} nodes
  */
 function nodeFacts({ type, advice, culprit }, nodes) {
@@ -48,7 +48,7 @@ function nodeFacts({ type, advice, culprit }, nodes) {
 }
 
 /**
- * @param {import('./concerns.js').Issue} issue
+ * @param {import('./incidents.js').Issue} issue
  * @param {Node[]} nodes
  */
 export function culpritFacts(issue, nodes) {
@@ -66,10 +66,11 @@ export function culpritFacts(issue, nodes) {
  */
 export const jobsOf = (culprit) => culprit && (culprit.kind === 'key' ? { keyOf: culprit.jobId } : { [culprit.kind]: culprit.name });
 
-/** @param {import('./concerns.js').Issue} issue */
-export function pauseCulprit({ type, culprit }) {
+/** @param {import('./incidents.js').Issue} issue */
+export function pauseCulprit({ queue, type, culprit }) {
   if (culprit?.kind === 'key') {
-    return html`<${PauseKey} job=${{ id: culprit.jobId, type, queue: culprit.queue, concurrencyKey: culprit.name }} />`;
+    return html`<${PauseKey} job=${{ id: culprit.jobId, type, queue: culprit.queue, concurrencyKey: culprit.name }}
+      only=${{ type: Boolean(type), queue: Boolean(queue) }} />`;
   }
   return culprit?.kind === 'type' && html`<${PauseTypeInQueue} type=${culprit.name} queue=${culprit.queue} />`;
 }

@@ -11,6 +11,7 @@ import { ConcurrencyKey, PauseForm, QueueNames, opener } from './pause-part.js';
  * @typedef {{ queue: string, known?: KeyQueues, all: string[], chosen: string[], onlyHere: boolean,
  *   setOnlyHere: (only: boolean) => void }} Scope
  * @typedef {{ id: string, type?: string, queue: string, concurrencyKey: string }} Job
+ * @typedef {{ type?: boolean, queue?: boolean }} Only Whether the dialog starts with only the job's type, and only its queue.
  * @typedef {{ target: HTMLInputElement }} Input
  */
 
@@ -21,9 +22,9 @@ const MAX_TYPES = 20;
  * @param {string} queue
  * @returns {Scope}
  */
-function useScope(queue) {
+function useScope(queue, startsOnlyHere = false) {
   const [known, setKnown] = useState();
-  const [onlyHere, setOnlyHere] = useState(false);
+  const [onlyHere, setOnlyHere] = useState(startsOnlyHere);
   useEffect(() => {
     get('key-queues').then(setKnown, (error) => setKnown({ items: [], error }));
   }, []);
@@ -59,15 +60,15 @@ function KeyScope({ concurrencyKey, scope, children }) {
 
 const Loading = () => html`<p class="hint" role="status">Looking for the queues…</p>`;
 
-/** @param {{ job: Job, close: () => void }} props */
-function JobKeyDialog({ job, close }) {
-  const scope = useScope(job.queue);
+/** @param {{ job: Job, only?: Only, close: () => void }} props */
+function JobKeyDialog({ job, only, close }) {
+  const scope = useScope(job.queue, only?.queue);
   return html`
     <${PauseForm} title="Pause this job’s concurrency key?" part=${{ keyOf: job.id, lookInAllQueues: 'true' }}
       queues=${scope.known && scope.chosen} close=${close}>
       ${scope.known ? html`
         <${KeyScope} concurrencyKey=${job.concurrencyKey} scope=${scope}>
-          ${job.type && html`<label class="choice"><input type="checkbox" name="type" value=${job.type} />Only jobs of the type ${job.type}</label>`}
+          ${job.type && html`<label class="choice"><input type="checkbox" name="type" value=${job.type} defaultChecked=${only?.type} />Only jobs of the type ${job.type}</label>`}
         <//>` : html`<${Loading} />`}
     <//>`;
 }
@@ -108,9 +109,9 @@ function TypedPartDialog({ queue, close }) {
 
 /**
  * Names the key by its job, so that it may be masked.
- * @param {{ job: Job }} props
+ * @param {{ job: Job, only?: Only }} props
  */
-export const PauseKey = ({ job }) => opener('Pause key…', (close) => html`<${JobKeyDialog} job=${job} close=${close} />`);
+export const PauseKey = ({ job, only }) => opener('Pause key…', (close) => html`<${JobKeyDialog} job=${job} only=${only} close=${close} />`);
 
 /**
  * Takes a type or key that no job has yet.

@@ -42,6 +42,20 @@ export function Pause({ queue }) {
       fields=${html`<${UntilField} />`} />`;
 }
 
+/**
+ * Describes the issue of a paused queue for the table of pauses.
+ * @param {import('./incidents.js').Issue} issue
+ * @returns {import('./pauses.js').Row}
+ */
+export const pauseRow = ({ queue, details, jobs, capped }) => ({
+  ...details,
+  key: queue,
+  what: html`the queue <a href=${link('queue', queue)}>${queue}</a>`,
+  waitingJobs: jobs,
+  capped,
+  button: html`<${Resume} queue=${queue} />`,
+});
+
 /** An operator can take over a pause that would end by itself. @param {Queue} queue */
 export const Controls = ({ queue, paused }) => html`
   ${paused && html`<${Resume} queue=${queue} />`}

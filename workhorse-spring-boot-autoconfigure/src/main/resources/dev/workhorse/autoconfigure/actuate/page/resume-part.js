@@ -95,9 +95,6 @@ async function askToResumeKey(pause) {
   });
 }
 
-/** @param {{ label: string, pauses: PartPause[] }} props */
-export const ResumeType = ({ label, pauses }) => html`<${Act} label=${label} ...${question(pauses)} />`;
-
-/** @param {{ pause: PartPause }} props */
-export const Resume = ({ pause }) => (pause.concurrencyKey == null ? html`<${ResumeType} label="Resume…" pauses=${[pause]} />`
-  : mayAct && html`<button onClick=${() => askToResumeKey(pause)}>Resume…</button>`);
+/** @param {{ pauses: PartPause[] }} props Of one part. */
+export const Resume = ({ pauses }) => (pauses[0].concurrencyKey == null ? html`<${Act} label="Resume…" ...${question(pauses)} />`
+  : mayAct && html`<button onClick=${() => askToResumeKey(pauses[0])}>Resume…</button>`);

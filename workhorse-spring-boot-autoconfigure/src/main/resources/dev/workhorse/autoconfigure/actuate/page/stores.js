@@ -2,9 +2,9 @@
 
 import { html } from './preact.js';
 import { get } from './api.js';
-import { level } from './concerns.js';
 import { errorLabel } from './error.js';
 import { count, many } from './format.js';
+import { level, situation, byUrgency } from './incidents.js';
 import { Table, Time } from './parts.js';
 import { withRetrying } from './retrying.js';
 import { link } from './route.js';
@@ -14,7 +14,7 @@ import { StoreSearch } from './store-search.js';
 /**
  * @typedef {import('./retrying.js').Counts} Counts
  * @typedef {{ name: string, jobs?: Counts, retrying?: { count: number }, problem?: string, slow?: boolean, total?: boolean,
- *   issues?: import('./concerns.js').Issue[], issueCount?: number, lastAnsweredAt?: string }} Row
+ *   issues?: import('./incidents.js').Issue[], issueCount?: number, lastAnsweredAt?: string }} Row
  */
 
 export const title = () => 'Stores';
@@ -32,10 +32,10 @@ function Issues({ name, problem, slow, issues = [], issueCount = 0, lastAnswered
   return html`
     <ul class="store-issues">
       ${lastAnsweredAt && html`<li class="warn">Slow to answer. This row is from <${Time} at=${lastAnsweredAt} />.</li>`}
-      ${issues.map((issue) => html`
+      ${byUrgency(issues).map((issue) => html`
         <li class=${level(issue)}>
           <a href=${storeQuery(name) + (issue.kind === 'stuck-workflows' ? link('workflows') : '')}>${issue.summary}</a>
-          ${issue.kind === 'paused' && issue.queue && html` <span class="details">by ${issue.details.source === 'operator' ? 'an' : 'its'} ${issue.details.source}</span>`}
+          ${situation(issue) === 'queue-paused' && html` <span class="details">by ${issue.details.source === 'operator' ? 'an' : 'its'} ${issue.details.source}</span>`}
           ${issue.details?.errorType && html` <span class="details">${errorLabel(issue.details)}</span>`}
         </li>`)}
       ${issueCount > issues.length && html`<li><a href=${storeQuery(name)}>and ${issueCount - issues.length} more</a></li>`}

@@ -1,10 +1,11 @@
-// Turns the issues that the endpoint has found into entries, each with its next step. It decides nothing itself.
+// Describes one issue: its headline, its facts, its next step and its buttons.
 
 import { html } from './preact.js';
 import { count, many, number, since } from './format.js';
 import { ErrorText } from './error.js';
 import { link } from './route.js';
 import { JobLink, Time } from './parts.js';
+import { identity, level, situation } from './incidents.js';
 import { lingering } from './lingering.js';
 import { outlook } from './backlog.js';
 import { BulkButton, failedWithPrerequisite } from './bulk.js';
@@ -16,12 +17,9 @@ import { retrying } from './retrying.js';
 import { vacuumHeldBack } from './vacuum.js';
 
 /**
- * @typedef {{ kind: string, severity: string, summary: string, jobs: number, capped: boolean, since?: string, queue?: string,
- *   type?: string, details?: any, advice: { facts: string, step: string, more: string, remedy?: string },
- *   culprit?: import('./culprit.js').Culprit, backlog?: import('./backlog.js').Backlog, hangs: boolean, stopped: boolean,
- *   alike?: Issue[] }} Issue
+ * @typedef {import('./incidents.js').Issue} Issue
  * @typedef {import('./queue.js').Queue & { overridden: boolean }} Queue
- * @typedef {Partial<import('./issue-list.js').Entry>} Parts What a kind of issue adds to its entry.
+ * @typedef {Partial<import('./issue-list.js').Entry>} Parts What a situation adds to its entry.
  */
 
 /** @param {string} href */
@@ -30,12 +28,12 @@ const look = (href, label = 'View') => html`<a class="button" href=${href}>${lab
 /** @type {(issue: Issue, filter: object) => unknown} */
 const lookAtCulprit = ({ culprit }, filter) => look(link('jobs', null, { ...filter, ...jobsOf(culprit) }));
 
-/** @param {{ jobIds: string[], startedBy: string }} [hanging] */
-const abort = (hanging) => hanging && html`
-  <${BulkButton} action="abort" filter=${{ ids: hanging.jobIds.join(','), startedBy: hanging.startedBy }} />`;
+/** Aborts the hanging jobs, or else the running jobs of the culprit. @param {Issue} issue */
+const abort = ({ queue, details, culprit }) => html`
+  <${BulkButton} action="abort" filter=${details ? { ids: details.jobIds.join(','), startedBy: details.startedBy } : { queue, ...jobsOf(culprit) }} />`;
 
 /** @param {Issue} issue */
-const abortAsLaterStep = ({ advice, details }) => advice.remedy !== 'abort' && abort(details);
+const abortUnlessRemedy = (issue) => issue.details && issue.advice.remedy !== 'abort' && abort(issue);
 
 /**
  * Turns each job id in a text into a link. Splitting at a group puts the ids at the odd indexes.
@@ -84,22 +82,13 @@ const replaced = (issue) => ({
 /** @type {(issue: Issue, queue?: Queue) => Parts} */
 function pausedQueue(issue, queue) {
   const error = queue?.paused?.lastError;
-  const view = html`<${PausedJobs} queue=${issue.queue} error=${error} ready=${issue.jobs} />`;
-  const resume = html`<${Resume} queue=${issue.queue} />`;
-  const byOperator = issue.details.source === 'operator';
   return {
-    after: html`${began(issue)} – ${affected(issue)} ready${error && !byOperator && html` – <${ErrorText} ...${error} />`}`,
+    after: html`${began(issue)} – ${affected(issue)} ready${error && html` – <${ErrorText} ...${error} />`}`,
     facts: html`<${PauseDetails} ...${issue.details} />`,
     figure: html`<${PauseCause} error=${error} />`,
-    buttons: byOperator ? [resume, view] : [view, resume],
+    buttons: html`<${PausedJobs} queue=${issue.queue} error=${error} ready=${issue.jobs} /><${Resume} queue=${issue.queue} />`,
   };
 }
-
-/**
- * Whether an issue is about paused types or keys. That of a whole queue has its pause as details.
- * @param {Issue} issue
- */
-export const isPausedPart = ({ kind, queue, details }) => kind === 'paused' && Boolean(queue) && !details;
 
 /** @param {Issue} issue */
 function pausedPart(issue) {
@@ -113,26 +102,16 @@ function pausedPart(issue) {
 }
 
 /** @type {(issue: Issue, queue?: Queue) => Parts} */
-function paused(issue, queue) {
-  if (isPausedPart(issue)) {
-    return pausedPart(issue);
-  }
-  return issue.queue ? pausedQueue(issue, queue) : { buttons: look(link('recurring')) };
-}
-
-/** @type {(issue: Issue, queue?: Queue) => Parts} */
 function late(issue, queue) {
-  const { queue: name, culprit, backlog, hangs, details } = issue;
+  const { queue: name, culprit, backlog, details } = issue;
   const state = details || (culprit && culprit.measure !== 'backlog') ? 'running' : 'ready';
   return {
-    summary: hangs ? `${name} hangs and is late` : issue.summary,
     after: ` by ${since(issue.since)} – ${affected(issue)} ready, ${count(queue?.jobs.running)} running${backlog ? `, ${outlook({ ...issue, backlog })}` : ''}`,
     facts: queue?.overridden && html`<a href=${link('queue', name)}>Its limits are overridden</a>.`,
     more: queue && (queue.nodes.length ? `Served by ${many(queue.nodes.length, 'node')}.` : 'No node serves this queue.'),
     buttons: [
+      abortUnlessRemedy(issue),
       culprit?.measure === 'order' ? look(link('job', culprit.jobId)) : lookAtCulprit(issue, { queue: name, state }),
-      hangs && abortAsLaterStep(issue),
-      hangs && !pauseCulprit(issue) && !queue?.paused && html`<${Pause} queue=${name} />`,
     ],
   };
 }
@@ -145,7 +124,7 @@ const PARTS = {
     const parts = lingering(alike.map((handler) => handler.details));
     return { ...parts, buttons: [parts.buttons, look(link('job', details.jobId))] };
   },
-  'released-handler': (issue) => ({ after: began(issue) }),
+  'released-handler': (issue) => ({ after: began(issue), buttons: look(link('nodes'), 'Show nodes') }),
   vacuum: ({ details }) => vacuumHeldBack(details),
   unhandled: ({ queue, type, jobs, capped }) => ({
     after: ` – ${capped ? `${number(jobs)}+ jobs` : many(jobs, 'job')} in the queue ${queue}`,
@@ -154,13 +133,18 @@ const PARTS = {
   stalled: (issue) => ({ after: began(issue), buttons: look(link('jobs', null, { queue: issue.queue, type: issue.type })) }),
   hanging: (issue) => ({
     after: began(issue),
-    buttons: [lookAtCulprit(issue, { queue: issue.queue, type: issue.type, state: 'running' }), abortAsLaterStep(issue)],
+    buttons: [abortUnlessRemedy(issue), lookAtCulprit(issue, { queue: issue.queue, type: issue.type, state: 'running' })],
   }),
   crashing: ({ queue }) => ({ buttons: look(link('queue', queue)) }),
   failing: (issue) => ({ ...replaced(issue), buttons: look(link('jobs', null, { type: issue.type })) }),
-  paused,
+  'queue-paused': pausedQueue,
+  'part-paused': pausedPart,
+  'schedules-paused': () => ({ buttons: look(link('recurring')) }),
   'pause-ignored': ({ queue }) => ({ buttons: [html`<${Pause} queue=${queue} />`, look(link('nodes'))] }),
   late,
+  'late-behind-hang': (issue, queue) => ({ ...late(issue, queue), summary: `${issue.queue} hangs and is late` }),
+  'late-behind-key': late,
+  'late-unclaimed': late,
   recurring: (issue) => ({ ...replaced(issue), buttons: look(link('recurring')) }),
   'stuck-workflows': () => ({
     facts: 'A stuck workflow waits for a job that has failed, keeps failing or cannot start.',
@@ -172,15 +156,15 @@ const PARTS = {
 const REMEDIES = {
   'take-turns': ({ queue, backlog }) => html`<${TakeTurns} queue=${queue} limit=${backlog?.suggestedLimitPerKey} />`,
   pause: pauseCulprit,
-  abort: ({ details }) => abort(details),
+  abort,
   resume: ({ culprit }) => look(link('pauses', null, { queue: culprit?.queue }), 'Show pauses'),
   'end-subscription': ({ type }) => look(link('subscriptions', null, { type }), 'Show subscriptions'),
   'look-at-node': () => look(link('nodes'), 'Compare nodes'),
   'raise-limit': ({ queue }) => look(link('queue', queue), 'Limits'),
 };
 
-/** The issues that can be a reason to pause their job type. */
-const HARMFUL = ['failed', 'retrying', 'failing', 'hanging', 'crashing', 'lingering-handler'];
+/** The issues that can be a reason to pause their job type. A hang has a step for that. */
+const HARMFUL = ['failed', 'retrying', 'failing', 'crashing'];
 
 /**
  * The pauses that may help, besides the one that the next step is about.
@@ -189,41 +173,18 @@ const HARMFUL = ['failed', 'retrying', 'failing', 'hanging', 'crashing', 'linger
 function otherPauses(issue) {
   const { kind, queue, type, advice: { remedy } } = issue;
   return [
-    !['pause', 'resume', 'abort'].includes(remedy ?? '') && pauseCulprit(issue),
+    !['pause', 'resume', 'abort'].includes(remedy ?? '') && issue.culprit?.measure !== 'hanging' && pauseCulprit(issue),
     type && HARMFUL.includes(kind) && html`<${PauseType} type=${type} queue=${queue} />`,
   ];
 }
 
-/**
- * The lingering handlers of a queue and type share an entry, and so do the pauses of a type, or of keys, in several queues.
- * @type {(issue: Issue, other: Issue) => boolean}
- */
-function shareAnEntry(issue, other) {
-  if (issue.kind !== other.kind || issue.type !== other.type) {
-    return false;
-  }
-  return issue.kind === 'lingering-handler' ? Boolean(issue.type) && issue.queue === other.queue : isPausedPart(issue) && isPausedPart(other);
-}
-
-/** @param {Issue[]} issues */
-const folded = (issues) => issues.flatMap((issue) => {
-  const alike = issues.filter((other) => other === issue || shareAnEntry(issue, other));
-  return alike[0] === issue ? [{ ...issue, alike }] : [];
-});
-
-/** Keeps the two issues of one hang together. @param {Issue} issue */
-const urgency = ({ kind, hangs, stopped }) => Number(stopped) + Number(hangs || kind === 'hanging');
-
-/** @param {Issue} issue */
-export const level = ({ severity }) => (severity === 'error' ? 'bad' : 'warn');
-
 /** @type {(issue: Issue, queues: Queue[], nodes: import('./culprit.js').Node[]) => import('./issue-list.js').Entry} */
-function entry(issue, queues, nodes) {
-  const { kind, type, summary, details, advice } = issue;
-  const parts = PARTS[kind]?.(issue, queues.find(({ queue }) => queue === issue.queue)) ?? {};
+export function entry(issue, queues, nodes) {
+  const { summary, advice } = issue;
+  const parts = PARTS[situation(issue)]?.(issue, queues.find(({ queue }) => queue === issue.queue)) ?? {};
   const culprit = culpritFacts(issue, nodes);
   return {
-    key: [kind, issue.queue, type, kind === 'recurring' || isPausedPart(issue) ? summary : details?.errorName ?? details?.jobId].join('/'),
+    key: identity(issue),
     level: level(issue),
     summary,
     ...parts,
@@ -234,13 +195,3 @@ function entry(issue, queues, nodes) {
     buttons: [advice.remedy && REMEDIES[advice.remedy]?.(issue), parts.buttons, otherPauses(issue)],
   };
 }
-
-/**
- * Returns the entries for the overview. Work that has stopped comes first, and otherwise the worst issue.
- * @param {Issue[]} issues
- * @param {Queue[]} queues
- * @param {import('./culprit.js').Node[]} nodes
- */
-export const entries = (issues, queues, nodes) => folded(issues)
-  .sort((first, second) => urgency(second) - urgency(first))
-  .map((issue) => entry(issue, queues, nodes));

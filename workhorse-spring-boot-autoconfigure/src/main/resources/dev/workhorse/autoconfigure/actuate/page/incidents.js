@@ -1,0 +1,80 @@
+// Groups the issues that have one cause into an incident. The endpoint decides how urgent each issue is.
+
+import { groupBy } from './group.js';
+
+/**
+ * @typedef {{ kind: string, severity: string, summary: string, jobs: number, capped: boolean, since?: string, queue?: string,
+ *   type?: string, details?: any, advice: { facts: string, step: string, more: string, remedy?: string },
+ *   culprit?: import('./culprit.js').Culprit, backlog?: import('./backlog.js').Backlog,
+ *   page?: { situation: string, urgency: string }, alike?: Issue[] }} Issue A node of 0.8.0 behind the same address sends no `page`.
+ * @typedef {{ key: string, cause: string, issues: Issue[], paused?: boolean }} Incident Its most urgent issue comes first.
+ */
+
+/** @type {Record<string, string>} The style of each urgency, worst first. */
+const LEVELS = { stopped: 'bad', failing: 'bad', attention: 'warn', intended: 'intended' };
+
+const HANGS = ['hanging', 'late-behind-hang', 'lingering-handler', 'released-handler'];
+
+/** @param {Issue} issue */
+export const situation = ({ page }) => page?.situation ?? 'other';
+
+/** @param {Issue} issue */
+const urgency = ({ page }) => page?.urgency ?? 'attention';
+
+/** @param {Issue} issue */
+export const level = (issue) => LEVELS[urgency(issue)];
+
+/** @param {Issue} issue */
+export const isIntended = (issue) => urgency(issue) === 'intended';
+
+/** @param {Issue[]} issues */
+export const byUrgency = (issues) => Object.keys(LEVELS).flatMap((each) => issues.filter((issue) => urgency(issue) === each));
+
+/** @param {Issue} issue */
+export const typeOf = ({ type, culprit }) => (culprit?.kind === 'type' ? culprit.name : type);
+
+/**
+ * A queue whose attempts run into their timeout is late because of failures.
+ * @param {Issue} issue
+ */
+const isHang = (issue) => HANGS.includes(situation(issue)) || (issue.kind === 'late' && issue.culprit?.measure === 'failures');
+
+/**
+ * Failures have no queue, so timeouts join the hang that has their type, or the queue of their culprit.
+ * @type {(issue: Issue, hangs: Issue[]) => Issue | undefined}
+ */
+function hangBehind({ kind, type, details, culprit }, hangs) {
+  const timedOut = ['retrying', 'failed'].includes(kind) && details?.errorType === 'java.util.concurrent.TimeoutException';
+  return hangs.find((hang) => timedOut && (typeOf(hang) ? typeOf(hang) === type : hang.queue === culprit?.queue));
+}
+
+/**
+ * The lingering handlers of a queue and type count as one issue, and so do the pauses of a type, or of keys, in several queues.
+ * @param {Issue} issue
+ */
+export function identity(issue) {
+  const { kind, queue, type, summary, details } = issue;
+  const name = situation(issue);
+  return JSON.stringify([kind, name, name !== 'part-paused' && queue, type, details?.errorName, ['recurring', 'other'].includes(name) && summary]);
+}
+
+/** @type {(issue: Issue, hangs: Issue[]) => { cause: string, key: string }} */
+function causeOf(issue, hangs) {
+  const { culprit, advice: { remedy } } = issue;
+  if (culprit?.kind === 'node' && remedy) {
+    return { cause: 'node', key: `${remedy}/${culprit.name}` };
+  }
+  const hang = isHang(issue) ? issue : hangBehind(issue, hangs);
+  return hang ? { cause: 'hang', key: `hang/${hang.queue}` } : { cause: 'other', key: identity(issue) };
+}
+
+/**
+ * Returns the incidents, worst first. An intended pause is none.
+ * @param {Issue[]} all
+ * @returns {Incident[]}
+ */
+export function incidents(all) {
+  const distinct = groupBy(byUrgency(all).filter((issue) => !isIntended(issue)), identity).map((alike) => ({ ...alike[0], alike }));
+  const hangs = distinct.filter(isHang);
+  return groupBy(distinct, (issue) => causeOf(issue, hangs).key).map((issues) => ({ ...causeOf(issues[0], hangs), issues }));
+}
