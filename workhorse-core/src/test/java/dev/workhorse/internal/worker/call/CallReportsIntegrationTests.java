@@ -74,6 +74,16 @@ class CallReportsIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
+	void connectionErrorOfAnotherDatabaseCountsAtOnceAlthoughItRollsAStepBack() {
+		handle(work((payload, job) -> this.database.transaction().execute((status) -> {
+			job.checkpoint("prepare", Integer.class, () -> 1);
+			throw new IllegalStateException(new SQLException("The warehouse is down", "08006"));
+		})));
+		IntStream.range(0, THRESHOLD).forEach((i) -> this.runner.run(attempt()));
+		assertThat(opens()).isTrue();
+	}
+
+	@Test
 	void commitOfATransactionalHandlerResetsTheConsecutiveFailures() {
 		handle(work((payload, job) -> payload).inTransaction());
 		countFailure();
