@@ -16,8 +16,8 @@ import dev.workhorse.operations.ErrorGroup;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Tells from the success counts of the last 15 minutes whether enough jobs of a type
- * still succeed, while some of its jobs fail or are postponed.
+ * Tells from the success counts of the last minutes whether enough jobs of a type still
+ * succeed, while some of its jobs fail or are postponed.
  */
 final class RecentSuccesses {
 
@@ -52,7 +52,14 @@ final class RecentSuccesses {
 
 	private final CallerTransaction transaction;
 
+	private final Duration period;
+
 	RecentSuccesses(CallerTransaction transaction) {
+		this(transaction, Duration.ofMinutes(15));
+	}
+
+	RecentSuccesses(CallerTransaction transaction, Duration period) {
+		this.period = period;
 		this.transaction = transaction;
 	}
 
@@ -66,6 +73,7 @@ final class RecentSuccesses {
 		List<ExpectedSuccesses> expected = items.stream().map(expectation).toList();
 		MapSqlParameterSource values = new MapSqlParameterSource("types",
 				SqlArrays.of("text", expected, ExpectedSuccesses::type))
+			.addValue("minutes", (int) this.period.toMinutes())
 			.addValue("successes", SqlArrays.of("bigint", expected, ExpectedSuccesses::successes))
 			.addValue("since", SqlArrays.of("text", expected, (each) -> each.since().toString()));
 		List<T> missing = new ArrayList<>(items);

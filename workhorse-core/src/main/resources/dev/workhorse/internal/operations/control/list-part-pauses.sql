@@ -19,7 +19,7 @@ scanned as (
 ),
 ready as materialized (
   select queue, type, concurrency_key, count(*) as jobs
-  from (table found_by_key union all table scanned) as run
+  from (select queue, type, concurrency_key, run_at from found_by_key union all table scanned) as run
   where
     \ir ../../worker/pause/job-is-paused.part.sql
   group by queue, type, concurrency_key
