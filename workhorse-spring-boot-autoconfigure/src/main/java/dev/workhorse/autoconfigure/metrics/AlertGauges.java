@@ -10,7 +10,6 @@ import dev.workhorse.autoconfigure.internal.BoundedTagValues;
 import dev.workhorse.autoconfigure.metrics.JobGauges.StoreSnapshot;
 import dev.workhorse.internal.operations.attention.IssueFacts;
 import dev.workhorse.internal.operations.attention.IssueOutline;
-import dev.workhorse.internal.operations.attention.Issues;
 import dev.workhorse.internal.operations.attention.Kind;
 import dev.workhorse.runtime.WorkerStatus;
 import io.micrometer.core.instrument.MeterRegistry;

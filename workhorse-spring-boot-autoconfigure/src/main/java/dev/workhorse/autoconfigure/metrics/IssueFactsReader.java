@@ -12,7 +12,6 @@ import dev.workhorse.autoconfigure.metrics.JobGauges.StoreSnapshot;
 import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.internal.operations.attention.IssueFacts;
 import dev.workhorse.internal.operations.attention.IssueOutline;
-import dev.workhorse.internal.operations.attention.Issues;
 import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.transaction.OperatorCalls;
 import dev.workhorse.runtime.Workhorse;

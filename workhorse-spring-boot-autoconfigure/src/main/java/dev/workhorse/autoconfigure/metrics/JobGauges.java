@@ -10,7 +10,6 @@ import java.util.Objects;
 import dev.workhorse.autoconfigure.internal.BoundedTagValues;
 import dev.workhorse.autoconfigure.internal.CappedStates;
 import dev.workhorse.internal.operations.attention.IssueOutline;
-import dev.workhorse.internal.operations.attention.Issues;
 import dev.workhorse.internal.operations.attention.Kind;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.JobStatistics;

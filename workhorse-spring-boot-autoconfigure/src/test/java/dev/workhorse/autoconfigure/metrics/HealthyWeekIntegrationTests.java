@@ -23,7 +23,6 @@ import dev.workhorse.internal.operations.attention.IssueWatch;
 import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.worker.recording.ProgressWriter;
 import dev.workhorse.operations.Audit;
-import dev.workhorse.operations.Issue;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.SteppedWorkers;
 import dev.workhorse.runtime.Workhorse;
