@@ -31,7 +31,7 @@ function node({ issues }, [worst]) {
   return types > 1 ? {
     ...worst,
     summary: `${many(types, 'job type')} fail on ${issues[0].culprit?.name}`,
-    after: html` – ${worst.summary}${worst.after}`,
+    after: html` – for example, ${worst.summary}${worst.after}`,
     buttons: [worst.buttons].flat(3).find(Boolean),
   } : worst;
 }
