@@ -1,11 +1,9 @@
 package dev.workhorse.internal.operations.attention;
 
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
-import dev.workhorse.operations.ErrorGroup;
 import dev.workhorse.operations.QueuePause;
 import org.jspecify.annotations.Nullable;
 
@@ -17,22 +15,20 @@ public final class Urgencies {
 
 	private static final double MOST = 0.5;
 
-	private static final Duration LONG_PAUSE_BY_HANDLERS = Duration.ofMinutes(15);
-
 	private final List<Finding> findings;
 
 	private final IssueFacts facts;
 
-	private final Instant now;
+	private final Set<String> queuesKeptPaused;
 
-	Urgencies(List<Finding> findings, IssueFacts facts, Instant now) {
+	Urgencies(List<Finding> findings, IssueFacts facts, Set<String> queuesKeptPaused) {
 		this.findings = findings;
 		this.facts = facts;
-		this.now = now;
+		this.queuesKeptPaused = queuesKeptPaused;
 	}
 
 	public static Urgencies withoutFacts(List<Finding> findings) {
-		return new Urgencies(findings, IssueFacts.unknown(List.of()), Instant.now());
+		return new Urgencies(findings, IssueFacts.unknown(List.of()), Set.of());
 	}
 
 	public Urgency of(Finding finding) {
@@ -70,19 +66,11 @@ public final class Urgencies {
 		return (critical) ? Urgency.FAILING : Urgency.ATTENTION;
 	}
 
-	// Handlers' pauses have gaps, so the age of their postponed jobs counts, too.
 	private Urgency ofPause(QueuePause pause) {
 		if (pause.source().equals("operator")) {
 			return Urgency.INTENDED;
 		}
-		Instant longAgo = this.now.minus(LONG_PAUSE_BY_HANDLERS);
-		List<ErrorGroup> retrying = this.findings.stream()
-			.filter((other) -> other.kind() == Kind.RETRYING)
-			.flatMap((other) -> other.issue().details(ErrorGroup.class).stream())
-			.toList();
-		return (pause.pausedAt().isBefore(longAgo)
-				|| RetryVerdicts.hasPostponedJobsSince(retrying, pause.by(), longAgo)) ? Urgency.STOPPED
-						: Urgency.ATTENTION;
+		return (this.queuesKeptPaused.contains(pause.queue())) ? Urgency.STOPPED : Urgency.ATTENTION;
 	}
 
 	/**
