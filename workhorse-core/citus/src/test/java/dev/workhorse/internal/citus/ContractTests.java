@@ -34,6 +34,8 @@ import org.junit.platform.suite.api.Suite;
 		name = "handlerPausesItsKeyWithoutUsingAnAttempt")
 @SelectMethod(typeName = "dev.workhorse.DefaultConcurrencyKeysIntegrationTests",
 		name = "failureJobAndRedriveKeepTheKeyOfTheirOriginal")
+@SelectMethod(typeName = "dev.workhorse.internal.operations.attention.IssueWatchIntegrationTests",
+		name = "issuesOfTheApiStayLive")
 class ContractTests {
 
 }
