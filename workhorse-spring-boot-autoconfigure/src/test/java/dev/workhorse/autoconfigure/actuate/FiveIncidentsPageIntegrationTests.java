@@ -181,7 +181,7 @@ class FiveIncidentsPageIntegrationTests {
 
 	private void renewTheApiKey() throws Exception {
 		takeStep("The key initech", "Pause key…");
-		this.browser.awaitText("Only jobs of the type crm.sync");
+		assertThat(this.browser.awaitText("Only jobs of the type crm.sync")).doesNotContain("Their types");
 		page.inspect("five-incidents-pause-key");
 		confirmPause();
 		enqueue("label.print", 1, DEFAULTS.concurrencyKey("initech"));

@@ -34,9 +34,10 @@ function useScope(queue, startsOnlyHere = false) {
   return { queue, known, all, chosen: onlyHere ? [queue] : all, onlyHere, setOnlyHere };
 }
 
-/** @param {Scope} scope */
-function TypesWithoutKey({ known, chosen }) {
-  const types = [...new Set(known?.items.filter(({ queue }) => chosen.includes(queue)).flatMap((item) => item.typesWithoutKey))].sort();
+/** @param {Scope & { onlyType?: string }} scope */
+function TypesWithoutKey({ known, chosen, onlyType }) {
+  const types = [...new Set(known?.items.filter(({ queue }) => chosen.includes(queue)).flatMap((item) => item.typesWithoutKey))]
+    .filter((type) => !onlyType || type === onlyType).sort();
   return types.length === 0 ? html`<p class="hint">Jobs without a key would go on. A sample of jobs and schedules has none.</p>` : html`
     <p class="warning">Jobs without a key go on. Their types, from a sample: <b>${types.slice(0, MAX_TYPES).join(', ')}</b>${
       types.length > MAX_TYPES && ` and ${number(types.length - MAX_TYPES)} more`}.</p>
@@ -63,12 +64,14 @@ const Loading = () => html`<p class="hint" role="status">Looking for the queuesâ
 /** @param {{ job: Job, only?: Only, close: () => void }} props */
 function JobKeyDialog({ job, only, close }) {
   const scope = useScope(job.queue, only?.queue);
+  const [onlyType, setOnlyType] = useState(Boolean(only?.type));
   return html`
     <${PauseForm} title="Pause this jobâ€™s concurrency key?" part=${{ keyOf: job.id, lookInAllQueues: 'true' }}
       queues=${scope.known && scope.chosen} close=${close}>
       ${scope.known ? html`
-        <${KeyScope} concurrencyKey=${job.concurrencyKey} scope=${scope}>
-          ${job.type && html`<label class="choice"><input type="checkbox" name="type" value=${job.type} defaultChecked=${only?.type} />Only jobs of the type ${job.type}</label>`}
+        <${KeyScope} concurrencyKey=${job.concurrencyKey} scope=${{ ...scope, onlyType: onlyType ? job.type : undefined }}>
+          ${job.type && html`<label class="choice"><input type="checkbox" name="type" value=${job.type} checked=${onlyType}
+            onChange=${() => setOnlyType(!onlyType)} />Only jobs of the type ${job.type}</label>`}
         <//>` : html`<${Loading} />`}
     <//>`;
 }
