@@ -17,8 +17,8 @@ public final class Benchmarks {
 			new WorkflowsWorkload(), new GroupWorkload(), new BulkWorkload(), new LatencyWorkload(),
 			new RecurringWorkload(), new BacklogWorkload(), new OldTransactionWorkload(), new OldSnapshotWorkload(),
 			new OldSnapshotLimitsWorkload(), new LimitsWorkload(), new PausedWorkload(), new ViewsWorkload(),
-			new WatchingWorkload(), new IdleWorkload(), new StoresWorkload(), new StoreListWorkload(), new MemoryWorkload(),
-			new NodesWorkload(), new SignalsWorkload(), new FlowWorkload());
+			new WatchingWorkload(), new IdleWorkload(), new StoresWorkload(), new StoreListWorkload(),
+			new MemoryWorkload(), new NodesWorkload(), new SignalsWorkload(), new FlowWorkload());
 
 	private Benchmarks() {
 	}
