@@ -306,6 +306,22 @@ class LockedAbortsIntegrationTests extends AbstractProviderTests {
 			.isEqualTo(CancelOutcome.REQUESTED);
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "statement_timeout = '30s'", "lock_timeout = '30s'" })
+	void interruptWaitsForAWholeLeaseUnderTheLimitOfTheManual(String limit) {
+		start(1, lockingItsOwnJob(true));
+		UUID id = hang(1, List.of(invoke("acme"))).get(0);
+
+		CompletableFuture<CancelOutcome> cancel = call(
+				() -> withSetting(limit, () -> this.jobs.cancelAndInterrupt(id, ADA)));
+		awaitTriesToLock();
+		Loops.advance(Duration.ofSeconds(2).plus(BEAT.multipliedBy(3)), List.of());
+		Polling.await("the request to the node").until(this::areNodesAsked);
+		node().heartbeat();
+
+		assertThat(cancel.join()).isEqualTo(CancelOutcome.REQUESTED);
+	}
+
 	@Test
 	void abortGetsPastTheHandlersLockDespiteAShortLimit() {
 		start(1, lockingItsOwnJob(true));
