@@ -121,6 +121,17 @@ class IssueWatchIntegrationTests extends AbstractFleetTests {
 		}
 	}
 
+	@Test
+	void logThatReusesALookChecksAgainAsSoonAsThatHasExpired() {
+		enqueue("unknown", 1_000);
+		letBothLookAndHalfAMinutePass();
+		look(this.first);
+		this.database.clock().advance(Duration.ofSeconds(20));
+
+		assertThat(new IssueLog(this.second, IssueWatch.MAX_AGE, null).runOnce()).isBetween(Duration.ofSeconds(11),
+				Duration.ofSeconds(20));
+	}
+
 	private void causeAnIncident() {
 		this.fleet.start(this.database.builder()
 			.retryPolicy(RetryPolicy.fixed(Duration.ofDays(1)))

@@ -122,6 +122,29 @@ class SharedLookIntegrationTests extends AbstractFleetTests {
 	}
 
 	@Test
+	void noWriteWaitsForAStandby() {
+		this.database.jdbc().execute("""
+				create table commits (operation text, setting text);
+				create function note_commit() returns trigger language plpgsql as $$
+				begin
+				  insert into commits values (tg_op, current_setting('synchronous_commit'));
+				  return null;
+				end $$;
+				create constraint trigger note_commit after insert or update or delete on workhorse.shared_look
+				initially deferred for each row execute function note_commit()""");
+
+		try (HikariDataSource synchronous = connectWith("set synchronous_commit = on")) {
+			assertThatIllegalStateException().isThrownBy(() -> on(synchronous).get(MAX_AGE, () -> {
+				throw new IllegalStateException("This node's trouble");
+			}));
+			on(synchronous).get(MAX_AGE, () -> "first");
+		}
+
+		assertThat(this.database.jdbc().queryForList("select operation || ' ' || setting from commits", String.class))
+			.containsOnly("INSERT off", "UPDATE off", "DELETE off");
+	}
+
+	@Test
 	void anotherDatabaseUserHasItsOwnLook() {
 		look("first");
 		this.database.jdbc().update("update workhorse.shared_look set role = 'another'");
