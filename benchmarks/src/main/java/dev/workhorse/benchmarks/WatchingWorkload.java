@@ -11,7 +11,7 @@ import java.util.Map;
 import dev.workhorse.testsupport.ChildJvm;
 
 /**
- * What it costs the database that gauges, health checks and the log watch a large
+ * Measures the database load while gauges, health checks and the log watch a large
  * incident. Each {@link WatchingCase} has its own JVM and database, so that it can run
  * another version.
  */

@@ -17,8 +17,9 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What the issues and counts cost beside a backlog while a key is paused, with the
- * planner's default settings. Also checks the results at the bounds of their shortcuts.
+ * Checks the cost of the issues and counts beside a backlog while a key is paused, with
+ * the planner's default settings. Also checks the results at the bounds of their
+ * shortcuts.
  */
 @Tag(Kind.COST)
 class WatchingCostIntegrationTests extends AbstractGrowthTests {
