@@ -12,10 +12,25 @@ import org.jspecify.annotations.Nullable;
  */
 final class PayloadConcurrencyKey {
 
+	// Apart from PayloadType, because children and events work with a faulty @JobKey,
+	// which they ignore.
+	private static final ClassValue<PayloadConcurrencyKey> BY_CLASS = new ClassValue<>() {
+
+		@Override
+		protected PayloadConcurrencyKey computeValue(Class<?> type) {
+			return new PayloadConcurrencyKey(type, PayloadType.hierarchyOf(type));
+		}
+
+	};
+
 	private final @Nullable KeyPart part;
 
-	PayloadConcurrencyKey(Class<?> type, Set<Class<?>> supertypes) {
+	private PayloadConcurrencyKey(Class<?> type, Set<Class<?>> supertypes) {
 		this.part = findPart(type, supertypes);
+	}
+
+	static PayloadConcurrencyKey of(Class<?> type) {
+		return BY_CLASS.get(type);
 	}
 
 	private static @Nullable KeyPart findPart(Class<?> type, Set<Class<?>> supertypes) {

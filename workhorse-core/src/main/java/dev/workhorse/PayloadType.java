@@ -11,8 +11,8 @@ import dev.workhorse.internal.setup.SetupWarnings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the job type and the keys from a payload class that is annotated with
- * {@link JobType}, {@link JobKey} and {@link ConcurrencyKey}.
+ * Reads the job type and key from a payload class that is annotated with {@link JobType}
+ * and {@link JobKey}.
  * <p>
  * Applications do not need this class. It is public so that Workhorse's packages can
  * share it.
@@ -26,15 +26,6 @@ public final class PayloadType {
 		@Override
 		protected PayloadType computeValue(Class<?> type) {
 			return new PayloadType(type);
-		}
-	};
-
-	// Apart from TYPES, because children and events work with a faulty @JobKey, which
-	// they ignore.
-	private static final ClassValue<PayloadConcurrencyKey> CONCURRENCY_KEYS = new ClassValue<>() {
-		@Override
-		protected PayloadConcurrencyKey computeValue(Class<?> type) {
-			return new PayloadConcurrencyKey(type, hierarchyOf(type));
 		}
 	};
 
@@ -124,7 +115,7 @@ public final class PayloadType {
 		return text.contains("${") || text.contains("#{");
 	}
 
-	private static Set<Class<?>> hierarchyOf(Class<?> type) {
+	static Set<Class<?>> hierarchyOf(Class<?> type) {
 		Set<Class<?>> hierarchy = new LinkedHashSet<>();
 		collectSupertypes(type, hierarchy);
 		return hierarchy;
@@ -147,26 +138,6 @@ public final class PayloadType {
 	 */
 	public static PayloadType of(Class<?> type) {
 		return TYPES.get(type);
-	}
-
-	/**
-	 * Check the {@link ConcurrencyKey} of a payload class.
-	 * @param type the class
-	 * @return whether it has such a member
-	 * @throws InvalidRequestException if the annotation is used wrongly
-	 */
-	public static boolean declaresConcurrencyKey(Class<?> type) {
-		return CONCURRENCY_KEYS.get(type).isDeclared();
-	}
-
-	/**
-	 * Read the {@link ConcurrencyKey} of a payload.
-	 * @param payload the payload
-	 * @return the key, {@code null} if the payload has none
-	 * @throws InvalidRequestException if the annotation or the value is invalid
-	 */
-	public static @Nullable String concurrencyKey(@Nullable Object payload) {
-		return (payload != null) ? CONCURRENCY_KEYS.get(payload.getClass()).read(payload) : null;
 	}
 
 	private Duration parseTtl(String text) {
@@ -295,6 +266,39 @@ public final class PayloadType {
 			// read those fields, so they refused this payload and stored no key for it.
 			return null;
 		}
+	}
+
+	/**
+	 * Not part of the API. It reaches members that only Workhorse's other packages need.
+	 *
+	 * @hidden
+	 */
+	@SuppressWarnings("InvalidBlockTag") // Error Prone rejects @hidden on a type
+	public static final class Internal {
+
+		private Internal() {
+		}
+
+		/**
+		 * Check the {@link ConcurrencyKey} of a payload class.
+		 * @param type the class
+		 * @return whether it has such a member
+		 * @throws InvalidRequestException if the annotation is used wrongly
+		 */
+		public static boolean declaresConcurrencyKey(Class<?> type) {
+			return PayloadConcurrencyKey.of(type).isDeclared();
+		}
+
+		/**
+		 * Read the {@link ConcurrencyKey} of a payload.
+		 * @param payload the payload
+		 * @return the key, {@code null} if the payload has none
+		 * @throws InvalidRequestException if the annotation or the value is invalid
+		 */
+		public static @Nullable String concurrencyKey(@Nullable Object payload) {
+			return (payload != null) ? PayloadConcurrencyKey.of(payload.getClass()).read(payload) : null;
+		}
+
 	}
 
 }

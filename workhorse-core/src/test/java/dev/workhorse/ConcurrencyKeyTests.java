@@ -33,7 +33,7 @@ class ConcurrencyKeyTests {
 	@ParameterizedTest
 	@MethodSource("payloads")
 	void memberIsFoundAndConvertedAsForAJobKey(Object payload, String key) {
-		assertThat(PayloadType.concurrencyKey(payload)).isEqualTo(key);
+		assertThat(PayloadType.Internal.concurrencyKey(payload)).isEqualTo(key);
 	}
 
 	static Stream<Arguments> mistakes() {
@@ -49,7 +49,8 @@ class ConcurrencyKeyTests {
 	@ParameterizedTest(name = "{1}")
 	@MethodSource("mistakes")
 	void mistakeIsNamedWithItsClass(Object payload, String message) {
-		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> PayloadType.concurrencyKey(payload))
+		assertThatExceptionOfType(InvalidRequestException.class)
+			.isThrownBy(() -> PayloadType.Internal.concurrencyKey(payload))
 			.withMessageContainingAll("@ConcurrencyKey", payload.getClass().getName(), message);
 	}
 
@@ -65,7 +66,7 @@ class ConcurrencyKeyTests {
 				return super.loadClassForOverriding(name);
 			}
 		};
-		assertThat(PayloadType.declaresConcurrencyKey(withoutPlan.loadClass(type.getName()))).isFalse();
+		assertThat(PayloadType.Internal.declaresConcurrencyKey(withoutPlan.loadClass(type.getName()))).isFalse();
 	}
 
 	record WithOptionalMember(Plan plan) {

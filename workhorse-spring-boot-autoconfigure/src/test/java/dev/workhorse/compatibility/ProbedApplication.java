@@ -138,6 +138,10 @@ class ProbedApplication {
 		return "done";
 	}
 
+	@JobHandler(value = "subscriber", event = "closed")
+	void subscriber() {
+	}
+
 	@JobHandler("slow")
 	void slow() throws InterruptedException {
 		this.finish.await();

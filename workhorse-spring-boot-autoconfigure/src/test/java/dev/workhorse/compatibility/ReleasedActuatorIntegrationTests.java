@@ -134,7 +134,8 @@ class ReleasedActuatorIntegrationTests {
 				listener.onDependentDecided(UUID.randomUUID(), "default", "good", outcome);
 			}
 		});
-		for (String gauge : List.of("paused.jobs", "paused.indefinitely", "queue.issues", "failure.ratio", "blocked")) {
+		for (String gauge : List.of("paused.jobs", "paused.indefinitely", "queue.issues", "failure.ratio", "blocked",
+				"recurring.success.ratio")) {
 			Polling.await(gauge)
 				.until(() -> context.getBean(MeterRegistry.class).find("workhorse." + gauge).gauge() != null);
 		}
@@ -231,6 +232,8 @@ class ReleasedActuatorIntegrationTests {
 	}
 
 	private static void act(Responses responses) {
+		responses.act(ENDPOINT + "/subscriptions/subscriber", "end", Map.of("event", "closed"));
+		responses.get(ENDPOINT + "/subscriptions");
 		responses.act(ENDPOINT + "/dead-letters", "redrive", Map.of("dryRun", true));
 		responses.act(ENDPOINT + "/dead-letters", "redrive");
 		responses.act(ENDPOINT + "/jobs/{succeeded}", "release-key");

@@ -72,7 +72,8 @@ final class Responses {
 	}
 
 	private void add(String path, JsonNode value) {
-		if (value.isMissingNode() || value.isNull()) {
+		// members for the page promise nothing
+		if (value.isMissingNode() || value.isNull() || path.endsWith(".page")) {
 			return;
 		}
 		boolean label = value.isString() && LABEL.matcher(path).matches();

@@ -74,7 +74,7 @@ class KotlinIntegrationTests @Autowired constructor(
 	fun `concurrency key is found on a property and on its getter`() {
 		data class OnProperty(@ConcurrencyKey val customer: String?)
 		data class OnGetter(@get:ConcurrencyKey val customer: Long)
-		assertThat(listOf(OnProperty("acme"), OnProperty(null), OnGetter(7)).map(PayloadType::concurrencyKey))
+		assertThat(listOf(OnProperty("acme"), OnProperty(null), OnGetter(7)).map(PayloadType.Internal::concurrencyKey))
 			.containsExactly("acme", null, "7")
 	}
 

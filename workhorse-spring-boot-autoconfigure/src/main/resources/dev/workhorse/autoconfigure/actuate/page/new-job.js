@@ -136,8 +136,8 @@ function StartForm({ type, original, leavesFocus, close }) {
       send=${(/** @type {Record<string, string>} */ fields) => start({ type, requestId, original, stored: form.payload }, fields)}
       hint="Recorded in the timeline of the new job." confirm=${original ? 'Start the copy' : 'Start the job'} working="Starting…">
       ${original ? html`<${CopySettings} queue=${form.queues[0]} kept=${form.kept} attempts=${original.maxAttempts}
-        keyInPayload=${form.concurrencyKeyInPayload} />`
-        : html`<${NewJobSettings} preset=${form.queue} queues=${form.queues} keyInPayload=${form.concurrencyKeyInPayload} />`}
+        keyInPayload=${form.page?.keyInPayload} />`
+        : html`<${NewJobSettings} preset=${form.queue} queues=${form.queues} keyInPayload=${form.page?.keyInPayload} />`}
     <//>`;
 }
 

@@ -66,7 +66,7 @@ function JobKeyDialog({ job, only, close }) {
   const scope = useScope(job.queue, only?.queue);
   const [onlyType, setOnlyType] = useState(Boolean(only?.type));
   return html`
-    <${PauseForm} title="Pause this job’s concurrency key?" part=${{ keyOf: job.id, lookInAllQueues: 'true' }}
+    <${PauseForm} title="Pause this job’s concurrency key?" part=${{ keyOf: job.id, 'page.allQueues': 'true' }}
       queues=${scope.known && scope.chosen} close=${close}>
       ${scope.known ? html`
         <${KeyScope} concurrencyKey=${job.concurrencyKey} scope=${{ ...scope, onlyType: onlyType ? job.type : undefined }}>
@@ -98,7 +98,7 @@ function TypedPartDialog({ queue, close }) {
   const scope = useScope(queue);
   const [key, setKey] = useState('');
   return html`
-    <${PauseForm} title="Pause a type or key?" part=${key ? { concurrencyKey: key, lookInAllQueues: 'true' } : {}}
+    <${PauseForm} title="Pause a type or key?" part=${key ? { concurrencyKey: key, 'page.allQueues': 'true' } : {}}
       queues=${scope.known && (key ? scope.chosen : [queue])} close=${close}>
       ${scope.known ? html`
         <label>Job type<input name="type" autocomplete="off" /></label>

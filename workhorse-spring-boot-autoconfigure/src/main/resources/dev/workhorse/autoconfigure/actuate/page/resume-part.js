@@ -81,7 +81,7 @@ const questionWithChoice = (chosen, pauses) => ({
  */
 async function askToResumeKey(pause) {
   /** @type {{ items: PartPause[], next?: string, error?: Error }} */
-  const { items, next, error } = await get('part-pauses', { samePartAs: pause.id, size: '1000' })
+  const { items, next, error } = await get('part-pauses', { 'page.samePartAs': pause.id, size: '1000' })
     .catch((failure) => ({ items: [pause], error: failure }));
   if (items.length === 0) {
     announce('This pause has already ended.');

@@ -151,7 +151,7 @@ class JpaTransactionIntegrationTests {
 				.executeWithoutResult((status) -> {
 					OrderEntity proxy = application.bean(EntityManager.class).getReference(OrderEntity.class, id);
 					assertThat(proxy).isInstanceOf(HibernateProxy.class);
-					assertThat(PayloadType.concurrencyKey(proxy)).isEqualTo(id);
+					assertThat(PayloadType.Internal.concurrencyKey(proxy)).isEqualTo(id);
 					assertThat(queue.enqueue("order.index", proxy)).isEqualTo(job);
 				});
 		}

@@ -29,23 +29,22 @@ final class StartFormView {
 
 	private final StartQueues.Choices queues;
 
-	private final boolean concurrencyKeyInPayload;
+	private final ForPage page;
 
 	StartFormView(Jobs jobs, JobStarts starts, String type, @Nullable UUID original) {
 		this.jobs = jobs;
 		this.schema = ValueMasker.parse(starts.payloads().schema(type));
 		this.queues = starts.queues().of(type);
-		this.concurrencyKeyInPayload = starts.takesConcurrencyKeyFromPayload(type, original);
+		this.page = new ForPage(starts.takesConcurrencyKeyFromPayload(type, original));
 	}
 
 	Form ofNewJob() {
-		return new Form(this.schema, null, this.queues.preset(), describe(this.queues.allowed()), null,
-				this.concurrencyKeyInPayload);
+		return new Form(this.schema, null, this.queues.preset(), describe(this.queues.allowed()), null, this.page);
 	}
 
 	Form ofCopy(String payload, Inheritance inheritance, ValueMasker masker) {
 		return new Form(this.schema, payload, inheritance.queue(), describe(List.of(inheritance.queue())),
-				Kept.of(inheritance, masker), this.concurrencyKeyInPayload);
+				Kept.of(inheritance, masker), this.page);
 	}
 
 	private List<QueueChoice> describe(Collection<String> names) {
@@ -65,10 +64,18 @@ final class StartFormView {
 	 * @param queue the queue of a copy, or the one to offer for a new job
 	 * @param queues the queues that the job can have
 	 * @param kept the other values that a copy takes from its original
-	 * @param concurrencyKeyInPayload whether the payload can decide the concurrency key
+	 * @param page what only the page reads
 	 */
 	record Form(@Nullable Object schema, @Nullable String payload, @Nullable String queue, List<QueueChoice> queues,
-			@Nullable Kept kept, boolean concurrencyKeyInPayload) implements OperationResponseBody {
+			@Nullable Kept kept, ForPage page) implements OperationResponseBody {
+	}
+
+	/**
+	 * How the page shows the form. This is not part of the API.
+	 *
+	 * @param keyInPayload whether the payload can decide the concurrency key
+	 */
+	record ForPage(boolean keyInPayload) {
 	}
 
 	private record QueueChoice(String name, boolean served, boolean paused, boolean ordered) {
