@@ -5,6 +5,7 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueOptions;
@@ -39,6 +40,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class ReleasedDataIntegrationTests {
 
 	private static final Audit AUDIT = new Audit("operator", "test");
+
+	private final List<Version8Calls.Invoice> booked = new CopyOnWriteArrayList<>();
 
 	@AutoClose
 	private TestDatabase database;
@@ -121,13 +124,33 @@ class ReleasedDataIntegrationTests {
 			version7.assertResults();
 			version7.assertCopyIsARepeatAndLinkedToItsDeadLetter();
 		}
+		if (dump.version() >= 8) {
+			Version8Checks version8 = new Version8Checks(this.node, this::answer);
+			version8.assertJobsRanWithTheirKeys();
+			version8.assertPendingEventsRanInOrder(this.booked);
+		}
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "VERSION_5", "VERSION_6", "VERSION_7" })
+	@EnumSource(names = { "VERSION_5", "VERSION_6", "VERSION_7", "VERSION_8" })
 	void jobsOfTheReleaseHangByWhatItHasStored(ReleasedDump dump) throws Exception {
 		upgrade(dump);
 		new Version5Checks(this.node, this.jdbc, this::answer).assertJobsHangByTheStoredRunTimeAndTimeout(this.clock);
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "VERSION_8", "VERSION_8_WITH_PEPPER" })
+	void keysAnswerAfterTheApplicationHasDroppedItsDefaultConcurrencyKeys(ReleasedDump dump) throws Exception {
+		upgrade(dump);
+		Workhorse withoutResolver = dump.builder(this.database.dataSource()).build();
+		new Version8Checks(withoutResolver, this::answer).assertKeysAnswerWithoutAnnotationAndResolver();
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "VERSION_8", "VERSION_8_WITH_PEPPER" })
+	void plannedJobIsFoundAndCancelledByItsBusinessId(ReleasedDump dump) throws Exception {
+		upgrade(dump);
+		new Version8Checks(this.node, this::answer).assertPlannedJobIsFoundAndCancelled();
 	}
 
 	private void upgrade(ReleasedDump dump) throws Exception {
@@ -155,6 +178,8 @@ class ReleasedDataIntegrationTests {
 		Version6Calls.addHandlers(builder, "today", () -> {
 		});
 		Version7Calls.addHandlers(builder, "today");
+		Version8Calls.addHandlers(builder, this.booked);
+		Version8Calls.addResolver(builder);
 		this.node = Version4Calls.addHandlers(builder, "today").build();
 		this.node.prepareSchema();
 		this.clock = DatabaseClock.install(this.database.dataSource());
@@ -182,7 +207,7 @@ class ReleasedDataIntegrationTests {
 		assertThat(jobs.workers()).hasSize(1);
 		assertThat(jobs.workerVersions()).containsExactly(
 				Map.entry(jobs.workers().get(0).id(), (dump.version() >= 3) ? dump.release() : "0.3.0 or earlier"));
-		assertThat(jobs.subscriptions()).hasSize(1);
+		assertThat(jobs.subscriptions()).hasSize((dump.version() >= 8) ? 2 : 1);
 	}
 
 	private void assertKeysAnswer(ReleasedDump dump) {
@@ -208,6 +233,10 @@ class ReleasedDataIntegrationTests {
 		}
 		if (dump.version() >= 7) {
 			answers.putAll(Version7Calls.started().sendTo(this.node));
+		}
+		if (dump.version() >= 8) {
+			answers.putAll(Version8Calls.started().sendTo(this.node));
+			answers.putAll(Version8Calls.accepted().sendTo(this.node));
 		}
 		answers.put("redrive", this.node.jobs().redrive(answer("redriven"), "again", AUDIT).jobId());
 		assertThat(answers).containsOnlyKeys(this.jdbc.queryForList("select request from answer", String.class))

@@ -27,7 +27,8 @@ public enum ReleasedDump {
 	VERSION_4_WITH_PEPPER("0.5.0", 4, "released-pepper"), VERSION_5("0.6.0", 5, null),
 	VERSION_5_WITH_PEPPER("0.6.0", 5, "released-pepper"), VERSION_6("0.7.0", 6, null),
 	VERSION_6_WITH_PEPPER("0.7.0", 6, "released-pepper"), VERSION_7("0.8.0", 7, null),
-	VERSION_7_WITH_PEPPER("0.8.0", 7, "released-pepper");
+	VERSION_7_WITH_PEPPER("0.8.0", 7, "released-pepper"), VERSION_8("0.9.0", 8, null),
+	VERSION_8_WITH_PEPPER("0.9.0", 8, "released-pepper");
 
 	private final String release;
 

@@ -46,9 +46,9 @@ final class Version5Checks {
 			assertThat(setup.name()).isEqualTo("release");
 			assertThat(setup.warnings()).extracting(SetupWarnings.Entry::name).contains("skipped-months");
 		});
-		assertThat(this.jdbc.queryForObject("select declared_until > workhorse.clock() from workhorse.subscription",
-				Boolean.class))
-			.as("the lease of the subscription")
+		assertThat(this.jdbc.queryForObject(
+				"select bool_and(declared_until > workhorse.clock()) from workhorse.subscription", Boolean.class))
+			.as("the leases of the subscriptions")
 			.isTrue();
 		assertThat(this.jdbc.queryForList("select unnest(probed) from workhorse.queue_control", UUID.class))
 			.as("the job that opened the breaker")
