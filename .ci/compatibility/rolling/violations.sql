@@ -59,6 +59,17 @@ where starts > 55;
 
 select format('job %s has the key %s', id, concurrency_key) from workhorse.job where concurrency_key <> payload ->> 'key';
 
+select format('job %s lacks the key of its schedule', id)
+from workhorse.job
+where payload ->> 'kind' = 'delayed' and concurrency_key is null;
+
+select format('the last event of %s ran %s times', name, count(id))
+from node
+left join execution on kind = 'left-behind' and key = name
+where name like 'new%'
+group by name
+having count(id) <> 1;
+
 select format('the versions did not repeat each other''s %s with and without a key', type)
 from workhorse.job
 where type in ('steps', 'book')
@@ -68,7 +79,8 @@ having count(concurrency_key) in (0, count(*));
 -- A run proves nothing unless the versions have shared the work.
 select format('only one version ran %s after the upgrade', kind)
 from execution
-where kind <> 'delayed' and kind not like 'held-%' and started_at >= (select min(started_at) from execution where node like 'new%')
+where kind not in ('delayed', 'left-behind') and kind not like 'held-%'
+  and started_at >= (select min(started_at) from execution where node like 'new%')
 group by kind
 having count(distinct left(node, 3)) < 2;
 
