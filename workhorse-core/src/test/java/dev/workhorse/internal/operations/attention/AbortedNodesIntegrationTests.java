@@ -177,13 +177,20 @@ class AbortedNodesIntegrationTests extends AbstractProviderTests {
 		}
 	}
 
-	@Test
-	void abortOfAHandlersOwnTransactionWithAStepIsNoFailure() throws SQLException {
-		startWithBreaker(handler("mail",
-				(value, job) -> this.fleet.blockIn(() -> this.database.transaction().execute((status) -> {
-					job.checkpoint("render", Integer.class, () -> 1);
-					return this.database.jdbc().queryForList("select pg_advisory_xact_lock(7)").size();
-				}))));
+	@ParameterizedTest
+	@ValueSource(strings = { "checkpoint", "child", "event" })
+	void abortOfAHandlersOwnTransactionWithAStepIsNoFailure(String step) throws SQLException {
+		startWithBreaker(handler("mail", (value, job) -> {
+			job.checkpoint("load", Integer.class, () -> 1);
+			return this.fleet.blockIn(() -> this.database.transaction().execute((status) -> {
+				switch (step) {
+					case "checkpoint" -> job.checkpoint("render", Integer.class, () -> 1);
+					case "child" -> job.invokeChild("render", "render", value);
+					default -> job.emit("rendered", value);
+				}
+				return this.database.jdbc().queryForList("select pg_advisory_xact_lock(7)").size();
+			}));
+		}));
 		try (Connection analyst = this.database.database().newConnection();
 				Statement lock = analyst.createStatement()) {
 			lock.execute("select pg_advisory_lock(7)");
