@@ -96,6 +96,7 @@ class OwnJobsBeanIntegrationTests {
 		JsonNode issues = JsonMapper.shared().readTree(get("/issues")).get("items");
 
 		assertThat(issues.at("/0/culprit/count").asInt()).isEqualTo(5);
+		assertThat(issues.at("/0/nextStep").asString()).endsWith("See the wiki.");
 		assertThat(issues.at("/1/kind").asString()).isEqualTo("budget");
 		assertThat(issues.at("/1/advice/step").asString()).isEqualTo("Add 10% more.");
 		assertThat(issues.at("/1/page/urgency").asString()).isEqualTo("attention");
@@ -123,11 +124,19 @@ class OwnJobsBeanIntegrationTests {
 			return (Jobs) Proxy.newProxyInstance(Jobs.class.getClassLoader(), new Class<?>[] { Jobs.class }, wrapper);
 		}
 
+		private static Issue withLink(Issue issue) {
+			InvocationHandler wrapper = (proxy, method, arguments) -> (method.getName().equals("nextStep"))
+					? issue.nextStep() + " See the wiki." : method.invoke(issue, arguments);
+			return (Issue) Proxy.newProxyInstance(Issue.class.getClassLoader(), new Class<?>[] { Issue.class },
+					wrapper);
+		}
+
 		private static Excerpt<Issue> withOwnIssue(Excerpt<Issue> issues) {
 			Issue own = mock(Issue.class);
 			given(own.kind()).willReturn("budget");
 			given(own.nextStep()).willReturn("Add 10% more.");
-			return new Excerpt<>(Stream.concat(issues.items().stream(), Stream.of(own)).toList(), false);
+			return new Excerpt<>(
+					Stream.concat(issues.items().stream().map(Application::withLink), Stream.of(own)).toList(), false);
 		}
 
 	}

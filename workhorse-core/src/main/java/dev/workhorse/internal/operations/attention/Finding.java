@@ -1,9 +1,11 @@
 package dev.workhorse.internal.operations.attention;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import dev.workhorse.operations.Issue;
@@ -37,19 +39,24 @@ public record Finding(Kind kind, Issue issue, Advice advice, @Nullable Culprit c
 	}
 
 	/**
-	 * Wrap an issue of an application's own {@code Jobs}. Such a bean usually passes on
-	 * Workhorse's issues, which then keep their advice and culprit.
+	 * Return the finding of an issue from {@code Jobs.issues()}. An application's own
+	 * bean may have wrapped or created it.
 	 */
-	public static Finding wrap(Issue issue, List<Finding> ofWorkhorse) {
-		Finding plain = new Finding(Kind.of(issue), issue, NextStep.OF_APPLICATION.advice(issue.nextStep()), null,
-				null);
-		Object identity = IssueOutline.of(plain).identity();
-		return ofWorkhorse.stream()
-			.filter((own) -> own.issue.nextStep().equals(issue.nextStep())
-					&& IssueOutline.of(own).identity().equals(identity))
-			.findFirst()
-			.map((own) -> own.with(issue))
-			.orElse(plain);
+	public static Finding from(Issue issue) {
+		return new Finding(issue.details(Kind.class).orElseGet(() -> Kind.of(issue)), issue,
+				issue.details(Advice.class).orElseGet(() -> NextStep.OF_APPLICATION.advice(issue.nextStep())),
+				issue.details(Culprit.class).orElse(null), issue.details(Backlog.class).orElse(null));
+	}
+
+	/**
+	 * Return the issue for an application, so that {@link #from} can restore this
+	 * finding.
+	 */
+	public Issue toApi() {
+		List<Object> hidden = new ArrayList<>(List.of(this.kind, this.advice));
+		Optional.ofNullable(this.culprit).ifPresent(hidden::add);
+		Optional.ofNullable(this.backlog).ifPresent(hidden::add);
+		return issueWith(this.advice, new Sources(sources(), hidden));
 	}
 
 	static String formatCount(long count, boolean capped) {
