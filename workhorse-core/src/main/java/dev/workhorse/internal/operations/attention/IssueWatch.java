@@ -30,14 +30,22 @@ public final class IssueWatch {
 
 	private final Issues issues;
 
+	private final boolean shares;
+
 	private final AtomicReference<@Nullable Look<List<IssueOutline>>> latest;
 
-	public IssueWatch(Issues issues) {
-		this(issues, new AtomicReference<>());
+	/**
+	 * Create a watch.
+	 * @param shares {@code false} in an application's tests, where the database's clock
+	 * can stand still, so that a shared look would never expire
+	 */
+	public IssueWatch(Issues issues, boolean shares) {
+		this(issues, shares, new AtomicReference<>());
 	}
 
-	private IssueWatch(Issues issues, AtomicReference<@Nullable Look<List<IssueOutline>>> latest) {
+	private IssueWatch(Issues issues, boolean shares, AtomicReference<@Nullable Look<List<IssueOutline>>> latest) {
 		this.issues = issues;
+		this.shares = shares;
 		this.latest = latest;
 	}
 
@@ -45,7 +53,7 @@ public final class IssueWatch {
 	 * Return a watch that has the same looks, but takes new ones on other connections.
 	 */
 	public IssueWatch on(Issues otherConnections) {
-		return new IssueWatch(otherConnections, this.latest);
+		return new IssueWatch(otherConnections, this.shares, this.latest);
 	}
 
 	/**
@@ -81,7 +89,7 @@ public final class IssueWatch {
 
 	private <T> Look<T> take(String name, TypeReference<T> type, Duration maxAge, Supplier<T> read) {
 		Look<List<IssueOutline>> last = this.latest.get();
-		if (last == null || !isLarge(last.value())) {
+		if (!this.shares || last == null || !isLarge(last.value())) {
 			return Look.take(read);
 		}
 		return new SharedLook<>(this.issues.transaction(), name, type)

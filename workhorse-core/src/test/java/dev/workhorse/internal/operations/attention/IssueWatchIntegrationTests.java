@@ -84,6 +84,18 @@ class IssueWatchIntegrationTests extends AbstractFleetTests {
 	}
 
 	@Test
+	void nodeOfATestSeesChangesWhileTheDatabasesClockStandsStill() {
+		enqueue("unknown", 1_000);
+		IssueWatch manual = Internals.of(this.database.builder().manual().build()).reports().issueWatch();
+
+		for (int pauses = 1; pauses <= 3; pauses++) {
+			this.web.jobs().pause("queue-" + pauses, ADA);
+			NodeClock.advance(IssueWatch.MAX_AGE);
+			assertThat(look(manual)).hasSize(1 + pauses);
+		}
+	}
+
+	@Test
 	void factsAboutOtherIssuesAreNotShared() {
 		causeAnIncident();
 		look(this.first);
