@@ -76,7 +76,8 @@ public final class MovedSchedules {
 	private void report(Moved moved) {
 		this.warnings.reportOnce(SetupWarning.MOVED_QUEUE, moved.subject(),
 				"Job type '{}' has the queue '{}', but schedules of it still create their jobs in '{}'. "
-						+ "Call RecurringJobs.put for each again; the node's log names the first: '{}'",
+						+ "Call RecurringJobs.put for each again, with a queue in its Recurrence if it should stay; "
+						+ "the node's log names the first: '{}'",
 				moved.type(), this.queuesByType.get(moved.type()), moved.queue(),
 				SetupWarnings.logOnly(PrintableText.of(moved.firstName())));
 	}
