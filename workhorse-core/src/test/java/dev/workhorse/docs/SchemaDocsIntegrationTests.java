@@ -3,6 +3,8 @@ package dev.workhorse.docs;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -11,7 +13,9 @@ import javax.sql.DataSource;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.Subscription;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.released.ReleasedDump;
 import dev.workhorse.runtime.SchemaMode;
 import dev.workhorse.runtime.SchemaSql;
 import dev.workhorse.runtime.Workhorse;
@@ -32,8 +36,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SchemaDocsIntegrationTests {
 
 	private static final Pattern NAME = Pattern.compile("`([a-z_.]+)`");
-
-	private static final Pattern GRANTS = Pattern.compile("<!-- grants -->\\s*```sql\\n(.*?)```", Pattern.DOTALL);
 
 	@Test
 	void everyTableIsDescribedAndThePageNamesOnlyColumnsThatExist() {
@@ -74,7 +76,7 @@ class SchemaDocsIntegrationTests {
 			String role = database.name() + "_app";
 			owner.execute("create role " + role);
 			try {
-				owner.execute(grants().replace("app_role", role));
+				owner.execute(grants("grants", role));
 				DataSource restricted = database
 					.newDataSource((config) -> config.setConnectionInitSql("set role " + role));
 				assertThat(run(restricted)).isEqualTo(JobState.SUCCEEDED);
@@ -83,6 +85,47 @@ class SchemaDocsIntegrationTests {
 				owner.execute("drop owned by " + role);
 				owner.execute("drop role " + role);
 			}
+		}
+	}
+
+	@Test
+	void eventsAreDispatchedAfterAnUpgradeThatWithholdsFunctionsFromPublic() throws Exception {
+		try (TestDatabase database = ReleasedDump.VERSION_7.restore()) {
+			JdbcTemplate owner = new JdbcTemplate(database.dataSource());
+			String role = database.name() + "_app";
+			owner.execute("alter default privileges revoke execute on functions from public");
+			owner.execute("create role " + role);
+			try {
+				owner.execute(grants("grants", role));
+				owner.execute(grants("grants before an upgrade", role));
+				Workhorse.builder(database.dataSource()).build().prepareSchema();
+				DataSource restricted = database
+					.newDataSource((config) -> config.setConnectionInitSql("set role " + role));
+				assertThat(emitAndReceive(restricted, "hello")).isEqualTo("hello");
+			}
+			finally {
+				owner.execute("drop owned by " + role);
+				owner.execute("drop role " + role);
+			}
+		}
+	}
+
+	private static String emitAndReceive(DataSource dataSource, String message) throws Exception {
+		CompletableFuture<String> received = new CompletableFuture<>();
+		Workhorse workhorse = Workhorse.builder(dataSource)
+			.schemaMode(SchemaMode.VALIDATE)
+			.workOn("greetings", 1)
+			.handler(HandlerDefinition.of("greet", String.class, (payload, job) -> received.complete(payload))
+				.subscribedTo(Subscription.to("greeted").queue("greetings")))
+			.build();
+		workhorse.prepareSchema();
+		workhorse.start();
+		try {
+			workhorse.conductor().emit("greeted", message);
+			return received.get(1, TimeUnit.MINUTES);
+		}
+		finally {
+			workhorse.stop(Duration.ofSeconds(5));
 		}
 	}
 
@@ -115,10 +158,11 @@ class SchemaDocsIntegrationTests {
 		jdbc.execute(SchemaSql.create("workhorse"));
 	}
 
-	private static String grants() {
-		Matcher grants = GRANTS.matcher(Docs.page("reference/schema.md"));
+	private static String grants(String marker, String role) {
+		Matcher grants = Pattern.compile("<!-- " + marker + " -->\\s*```sql\\n(.*?)```", Pattern.DOTALL)
+			.matcher(Docs.page("reference/schema.md"));
 		assertThat(grants.find()).isTrue();
-		return grants.group(1);
+		return grants.group(1).replace("app_role", role);
 	}
 
 }
