@@ -11,6 +11,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.lease.Heartbeat;
 import dev.workhorse.operations.BulkAction;
@@ -20,6 +21,7 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.LingeringHandler;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.Tag;
@@ -191,17 +193,37 @@ class AbortedNodesIntegrationTests extends AbstractProviderTests {
 				return this.database.jdbc().queryForList("select pg_advisory_xact_lock(7)").size();
 			}));
 		}));
+		assertThat(breakerIsClosedAfterAbortingLockWaiters()).isTrue();
+	}
+
+	@Test
+	void abortOfAFailureHandlersOwnTransactionWithACompensationIsNoFailure() throws SQLException {
+		HandlerDefinition refund = handler("mail", (value, job) -> {
+			job.checkpoint("load", Integer.class, () -> 1);
+			return this.fleet.blockIn(() -> this.database.transaction().execute((status) -> {
+				job.failure().compensated();
+				return this.database.jdbc().queryForList("select pg_advisory_xact_lock(7)").size();
+			}));
+		}).asFailureHandler();
+		start((node) -> withBreaker(node).handler(refund), handler("mail", (value, job) -> {
+			throw new PermanentFailureException("No such address");
+		}));
+		assertThat(breakerIsClosedAfterAbortingLockWaiters()).isTrue();
+	}
+
+	private boolean breakerIsClosedAfterAbortingLockWaiters() throws SQLException {
 		try (Connection analyst = this.database.database().newConnection();
 				Statement lock = analyst.createStatement()) {
 			lock.execute("select pg_advisory_lock(7)");
-			List<UUID> ids = enqueue(3);
+			enqueue(3);
 			this.fleet.work();
 			this.database.awaitLockWaiters(3);
 			List<Attempt> attempts = node().parts().owned().all();
+			List<UUID> ids = attempts.stream().map(Attempt::jobId).toList();
 
 			assertThat(apply(BulkAction.abort(), ids).applied()).isEqualTo(3);
 
-			assertThat(breakerIsClosedAfter(attempts)).isTrue();
+			return breakerIsClosedAfter(attempts);
 		}
 	}
 
@@ -224,7 +246,11 @@ class AbortedNodesIntegrationTests extends AbstractProviderTests {
 	}
 
 	private void startWithBreaker(HandlerDefinition handler) {
-		start((node) -> node.workOn("default", 3).lease(NO_HEARTBEAT).pauseAfterFailures("default", 3), handler);
+		start(this::withBreaker, handler);
+	}
+
+	private WorkhorseBuilder withBreaker(WorkhorseBuilder node) {
+		return node.workOn("default", 3).lease(NO_HEARTBEAT).pauseAfterFailures("default", 3);
 	}
 
 	private boolean breakerIsClosedAfter(List<Attempt> attempts) {
