@@ -19,8 +19,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.jdbc.core.JdbcTemplate;
+
 /**
- * Checks that a reused look does not make the gauges older than their interval.
+ * Checks that sharing looks does not make the gauges older than their interval.
  */
 class GaugeAgeIntegrationTests {
 
@@ -35,8 +37,7 @@ class GaugeAgeIntegrationTests {
 
 	private final MeterRegistry registry = new SimpleMeterRegistry();
 
-	private final JobStatisticsPoller poller = new JobStatisticsPoller(this.node, new AllIssues(this.node),
-			this.registry, new WorkhorseMetricsProperties(INTERVAL, false));
+	private JobStatisticsPoller poller;
 
 	@AfterEach
 	void stopPolling() {
@@ -55,11 +56,38 @@ class GaugeAgeIntegrationTests {
 		NodeClock.advance(INTERVAL);
 		clock.advance(Duration.ofSeconds(26));
 
-		this.poller.start();
+		startPolling(INTERVAL);
 		Polling.await("the other node's look").until(() -> countPausedQueues() == 20);
 		clock.advance(Duration.ofSeconds(4));
 
 		Polling.await("a new look").atMost(INTERVAL.minusSeconds(5)).until(() -> countPausedQueues() == 21);
+	}
+
+	@Test
+	void waitForANodeThatDiedWhileItLookedDelaysNoLaterLook() {
+		JdbcTemplate jdbc = new JdbcTemplate(this.database.dataSource());
+		DatabaseClock clock = DatabaseClock.install(this.database.dataSource());
+		clock.freezeAt(Instant.parse("2030-01-01T00:00:00Z"));
+		IntStream.range(0, 20).forEach((queue) -> this.node.jobs().pause("queue-" + queue, ADA));
+		new AllIssues(this.node).readAndCache();
+		NodeClock.advance(INTERVAL);
+		jdbc.update("""
+				insert into workhorse.shared_look (begun_at, name, role)
+				values (workhorse.clock(), 'issues', current_user)""");
+
+		startPolling(Duration.ofSeconds(6));
+
+		Polling.await("the end of the wait").until(() -> countPausedQueues() == 20);
+		this.node.jobs().pause("one-more", ADA);
+		clock.advance(Duration.ofSeconds(6));
+		// If the five seconds of waiting counted as load, the next look would come in 50.
+		Polling.await("a new look").atMost(Duration.ofSeconds(40)).until(() -> countPausedQueues() == 21);
+	}
+
+	private void startPolling(Duration interval) {
+		this.poller = new JobStatisticsPoller(this.node, new AllIssues(this.node), this.registry,
+				new WorkhorseMetricsProperties(interval, false));
+		this.poller.start();
 	}
 
 	private int countPausedQueues() {
