@@ -17,10 +17,16 @@ import dev.workhorse.RetryPolicy;
 import dev.workhorse.conductor.InvokeOptions.Schedulable;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.operations.start.StartRequest;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.CancelOutcome;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -107,6 +113,31 @@ class CancelByKeyIntegrationTests {
 		assertThat(find(KEY)).isEmpty();
 		this.node.jobs().redrive(letter, "again", AUDIT);
 		assertThat(find(KEY)).contains(this.nodes.job(letter).redrivenAs().get(0));
+	}
+
+	@Test
+	void deadLetterCanBeRetriedAfterACancel() {
+		this.handler = (job) -> fail();
+		UUID letter = invoke(KEY.maxAttempts(1));
+		Nodes.runDue(this.node);
+		assertThat(cancel(KEY)).isEqualTo(CancelOutcome.NOT_FOUND);
+		this.node.jobs().retry(letter, "again", AUDIT);
+		assertThat(state(letter)).isEqualTo(JobState.READY);
+	}
+
+	@Test
+	void copyIsCancelledByItsTagButNotByTheKey() {
+		UUID original = invoke(KEY.tags(this.task));
+		UUID copy = Internals.of(this.node)
+			.jobStarts()
+			.start(new StartRequest("copy", this.task, "1", original, false, null, AUDIT))
+			.jobId();
+		assertThat(cancel(KEY)).isEqualTo(CancelOutcome.CANCELLED);
+		assertThat(state(copy)).isEqualTo(JobState.READY);
+		Jobs jobs = this.node.jobs();
+		JobSearch tagged = JobSearch.of(JobFilter.all().tagged(this.task));
+		jobs.completeBulk(jobs.prepareBulk(BulkAction.cancel(), tagged).id(), AUDIT);
+		assertThat(state(copy)).isEqualTo(JobState.CANCELLED);
 	}
 
 	@Test

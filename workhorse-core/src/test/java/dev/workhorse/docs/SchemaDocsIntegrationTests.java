@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
  * Holds {@code docs/reference/schema.md} to the schema.
@@ -102,6 +103,7 @@ class SchemaDocsIntegrationTests {
 				DataSource restricted = database
 					.newDataSource((config) -> config.setConnectionInitSql("set role " + role));
 				assertThat(emitAndReceive(restricted, "hello")).isEqualTo("hello");
+				assertThatNoException().isThrownBy(Workhorse.builder(restricted).build().jobs()::countLive);
 			}
 			finally {
 				owner.execute("drop owned by " + role);

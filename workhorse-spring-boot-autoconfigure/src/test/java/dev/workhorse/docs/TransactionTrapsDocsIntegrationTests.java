@@ -73,6 +73,25 @@ class TransactionTrapsDocsIntegrationTests {
 	}
 
 	@Test
+	void handleThatWasOpenedEarlierCommitsWithoutTheJob() {
+		TestJobStore.application(database).run((context) -> {
+			Jdbi jdbi = Jdbi.create(new TransactionAwareDataSourceProxy(context.getBean(DataSource.class)));
+			jdbi.useHandle((handle) -> {
+				handle.execute("create table receipt (id integer)");
+				UUID job = new TransactionTemplate(context.getBean(PlatformTransactionManager.class))
+					.execute((status) -> {
+						handle.execute("insert into receipt values (1)");
+						UUID id = context.getBean(Queue.class).enqueue("invoice.capture", 1);
+						status.setRollbackOnly();
+						return id;
+					});
+				assertThat(context.getBean(Jobs.class).find(job)).isEmpty();
+				assertThat(handle.select("select id from receipt").mapTo(Integer.class).list()).containsExactly(1);
+			});
+		});
+	}
+
+	@Test
 	void transactionalHandlerHoldsASnapshotBeforeItsFirstStatement() {
 		TestJobStore.application(database).withBean(SnapshotCounter.class).run((context) -> {
 			UUID job = context.getBean(Queue.class).enqueue("snapshots.count", 1);

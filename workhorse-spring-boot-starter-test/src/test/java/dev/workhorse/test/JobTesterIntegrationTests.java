@@ -78,6 +78,14 @@ class JobTesterIntegrationTests {
 	}
 
 	@Test
+	void jobIsDueAtTheTimeOfTheTesterButNotAMomentLater() {
+		this.queue.enqueue("note.add", "later", EnqueueOptions.defaults().runAt(this.jobs.now().plusMillis(1)));
+		assertThat(this.jobs.runDue()).isZero();
+		this.queue.enqueue("note.add", "now", EnqueueOptions.defaults().runAt(this.jobs.now()));
+		assertThat(this.jobs.runDue()).isOne();
+	}
+
+	@Test
 	void burstBecomesOneJobWhenItsWindowIsOver() {
 		for (int i = 0; i < 3; i++) {
 			this.queue.enqueue("note.add", "burst " + i,

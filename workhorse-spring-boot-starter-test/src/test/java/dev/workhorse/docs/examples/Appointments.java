@@ -49,6 +49,9 @@ class Appointments {
 
 	@JobHandler(REMIND)
 	void remind(Appointment appointment) {
+		if (lock(appointment.id()).calledOff()) {
+			return;
+		}
 		// the provider drops a mail whose id it has seen
 		this.mails.send(appointment.id() + "@" + appointment.startsAt(), "See you tomorrow");
 	}

@@ -217,6 +217,15 @@ class ExamplesIntegrationTests {
 	}
 
 	@Test
+	void reminderThatNoCancelHasReachedSendsNothing(@Autowired Appointments appointments) {
+		createAppointment();
+		appointments.updateReminder(7);
+		this.jdbc.update("update appointment set called_off = true");
+		assertThat(this.jobs.advance(Duration.ofDays(30))).isOne();
+		assertThat(this.outside.calls()).isEmpty();
+	}
+
+	@Test
 	void pastAppointmentGetsNoReminder(@Autowired Appointments appointments) {
 		createAppointment();
 		this.jdbc.update("update appointment set starts_at = now() - interval '9 days'");

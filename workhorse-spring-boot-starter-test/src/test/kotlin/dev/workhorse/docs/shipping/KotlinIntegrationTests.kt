@@ -79,6 +79,17 @@ class KotlinIntegrationTests @Autowired constructor(
 	}
 
 	@Test
+	fun `overridden property is the concurrency key only through its getter`() {
+		open class OnField(@ConcurrencyKey open val customer: String = "inherited")
+		class AnnotatedAgain(@ConcurrencyKey override val customer: String) : OnField()
+		class NotAnnotated(override val customer: String) : OnField()
+		open class OnGetter(@get:ConcurrencyKey open val customer: String = "inherited")
+		class Overriding(override val customer: String) : OnGetter()
+		val payloads = listOf(AnnotatedAgain("acme"), NotAnnotated("acme"), Overriding("acme"))
+		assertThat(payloads.map(PayloadType.Internal::concurrencyKey)).containsExactly("inherited", "inherited", "acme")
+	}
+
+	@Test
 	fun `data class arrives as it was given and its key answers a repeat`() {
 		val shipping = context.getBean<Shipping>()
 		val id = shipping.order(parcel)
