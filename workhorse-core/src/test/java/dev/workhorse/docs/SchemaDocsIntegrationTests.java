@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.util.function.ThrowingConsumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
@@ -73,42 +74,35 @@ class SchemaDocsIntegrationTests {
 	@Test
 	void schemaThatWasAppliedByHandWorksForARoleWithTheDocumentedGrants() {
 		try (TestDatabase database = TestDatabase.create("docs_by_hand", SchemaDocsIntegrationTests::applyByHand)) {
-			JdbcTemplate owner = new JdbcTemplate(database.dataSource());
-			String role = database.name() + "_app";
-			owner.execute("create role " + role);
-			try {
-				owner.execute(grants("grants", role));
-				DataSource restricted = database
-					.newDataSource((config) -> config.setConnectionInitSql("set role " + role));
-				assertThat(run(restricted)).isEqualTo(JobState.SUCCEEDED);
-			}
-			finally {
-				owner.execute("drop owned by " + role);
-				owner.execute("drop role " + role);
-			}
+			withRole(database, List.of("grants"),
+					(restricted) -> assertThat(run(restricted)).isEqualTo(JobState.SUCCEEDED));
 		}
 	}
 
 	@Test
 	void eventsAreDispatchedAfterAnUpgradeThatWithholdsFunctionsFromPublic() throws Exception {
 		try (TestDatabase database = ReleasedDump.VERSION_7.restore()) {
-			JdbcTemplate owner = new JdbcTemplate(database.dataSource());
-			String role = database.name() + "_app";
-			owner.execute("alter default privileges revoke execute on functions from public");
-			owner.execute("create role " + role);
-			try {
-				owner.execute(grants("grants", role));
-				owner.execute(grants("grants before an upgrade", role));
+			new JdbcTemplate(database.dataSource())
+				.execute("alter default privileges revoke execute on functions from public");
+			withRole(database, List.of("grants", "grants before an upgrade"), (restricted) -> {
 				Workhorse.builder(database.dataSource()).build().prepareSchema();
-				DataSource restricted = database
-					.newDataSource((config) -> config.setConnectionInitSql("set role " + role));
 				assertThat(emitAndReceive(restricted, "hello")).isEqualTo("hello");
 				assertThatNoException().isThrownBy(Workhorse.builder(restricted).build().jobs()::countLive);
-			}
-			finally {
-				owner.execute("drop owned by " + role);
-				owner.execute("drop role " + role);
-			}
+			});
+		}
+	}
+
+	private static void withRole(TestDatabase database, List<String> grantMarkers, ThrowingConsumer<DataSource> test) {
+		JdbcTemplate owner = new JdbcTemplate(database.dataSource());
+		String role = database.name() + "_app";
+		owner.execute("create role " + role);
+		try {
+			grantMarkers.forEach((marker) -> owner.execute(grants(marker, role)));
+			test.accept(database.newDataSource((config) -> config.setConnectionInitSql("set role " + role)));
+		}
+		finally {
+			owner.execute("drop owned by " + role);
+			owner.execute("drop role " + role);
 		}
 	}
 
