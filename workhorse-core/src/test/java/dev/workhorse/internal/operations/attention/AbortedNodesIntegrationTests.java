@@ -14,6 +14,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.lease.Heartbeat;
+import dev.workhorse.internal.worker.recording.ResultRecorder;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
@@ -43,6 +44,10 @@ class AbortedNodesIntegrationTests extends AbstractProviderTests {
 
 	/** A lease whose second heartbeat comes later than a test is patient. */
 	private static final Duration NO_HEARTBEAT = Duration.ofMinutes(30);
+
+	private static final String END_LOCK_WAITERS = """
+			select pg_terminate_backend(pid) from pg_stat_activity
+			where datname = current_database() and wait_event = 'advisory'""";
 
 	@ParameterizedTest
 	@ValueSource(strings = { "stopped", "timed-out", "lease-lost" })
@@ -170,9 +175,7 @@ class AbortedNodesIntegrationTests extends AbstractProviderTests {
 				assertThat(apply(BulkAction.abort(), ids).applied()).isEqualTo(3);
 			}
 			else {
-				lock.execute("""
-						select pg_terminate_backend(pid) from pg_stat_activity
-						where datname = current_database() and wait_event = 'advisory'""");
+				lock.execute(END_LOCK_WAITERS);
 			}
 
 			assertThat(breakerIsClosedAfter(attempts)).isEqualTo(aborted);
@@ -194,6 +197,41 @@ class AbortedNodesIntegrationTests extends AbstractProviderTests {
 			}));
 		}));
 		assertThat(breakerIsClosedAfterAbortingLockWaiters()).isTrue();
+	}
+
+	@Test
+	void abortOfAHandlersOwnTransactionAfterAnEventWaitIsNoFailure() throws SQLException {
+		startWithBreaker(handler("mail", (value, job) -> {
+			job.checkpoint("load", Integer.class, () -> 1);
+			this.web.workflows().signal(job.jobId(), "approval", value);
+			return this.fleet.blockIn(() -> this.database.transaction().execute((status) -> {
+				job.awaitSignal("approval", String.class, Duration.ofHours(1));
+				return this.database.jdbc().queryForList("select pg_advisory_xact_lock(7)").size();
+			}));
+		}));
+		assertThat(breakerIsClosedAfterAbortingLockWaiters()).isTrue();
+	}
+
+	@Test
+	void lostSessionWithoutAStoredValueOpensTheBreakerBeforeItsResultIsRecorded() throws SQLException {
+		startWithBreaker(handler("mail",
+				(value, job) -> this.fleet.blockIn(() -> this.database.transaction().execute((status) -> {
+					job.emit("rendered", value);
+					return this.database.jdbc().queryForList("select pg_advisory_xact_lock(7)").size();
+				}))));
+		try (Connection analyst = this.database.database().newConnection();
+				Statement lock = analyst.createStatement()) {
+			lock.execute("select pg_advisory_lock(7)");
+			enqueue(3);
+			this.fleet.work();
+			this.database.awaitLockWaiters(3);
+			this.fleet.kill(ResultRecorder.class);
+
+			lock.execute(END_LOCK_WAITERS);
+
+			Polling.await("the breaker to open")
+				.until(() -> !node().parts().pauses().breaker("default").isFullyClosed());
+		}
 	}
 
 	@Test
