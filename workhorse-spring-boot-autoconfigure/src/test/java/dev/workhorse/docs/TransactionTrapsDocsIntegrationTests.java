@@ -12,10 +12,14 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import dev.workhorse.workflow.Workflows;
+import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
@@ -34,6 +38,13 @@ class TransactionTrapsDocsIntegrationTests {
 	@AutoClose
 	private static final TestDatabase database = TestJobStore.migratedDatabase();
 
+	private static final JdbcTemplate jdbc = new JdbcTemplate(database.dataSource());
+
+	@BeforeAll
+	static void createTable() {
+		jdbc.execute("create table invoice (job_id uuid)");
+	}
+
 	@Test
 	void jobSurvivesTheRollbackOfJdbisOwnTransaction() {
 		TestJobStore.application(database).run((context) -> {
@@ -46,30 +57,53 @@ class TransactionTrapsDocsIntegrationTests {
 		});
 	}
 
-	@Test
-	void jobAndJdbisRowShareSpringsTransaction() {
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void handleThatIsOpenedInsideSpringsTransactionSharesItWithTheJob(boolean commit) {
 		TestJobStore.application(database).run((context) -> {
-			DataSource dataSource = context.getBean(DataSource.class);
-			// tag::jdbi[]
-			Jdbi jdbi = Jdbi.create(new TransactionAwareDataSourceProxy(dataSource));
-			// end::jdbi[]
-			JdbcTemplate jdbc = new JdbcTemplate(dataSource);
-			jdbc.execute("create table invoice (id integer)");
-			TransactionTemplate transaction = new TransactionTemplate(
-					context.getBean(PlatformTransactionManager.class));
-			for (boolean commit : new boolean[] { false, true }) {
-				UUID job = transaction.execute((status) -> {
-					jdbi.useHandle((handle) -> handle.execute("insert into invoice values (1)"));
-					UUID id = context.getBean(Queue.class).enqueue("invoice.capture", 1);
-					if (!commit) {
-						status.setRollbackOnly();
-					}
+			Jdbi jdbi = jdbi(context.getBean(DataSource.class));
+			UUID job = context.getBean(TransactionTemplate.class).execute((status) -> {
+				UUID id = jdbi.withHandle((handle) -> saveInvoice(handle, context.getBean(Queue.class)));
+				if (!commit) {
+					status.setRollbackOnly();
+				}
+				return id;
+			});
+			assertThat(context.getBean(Jobs.class).find(job).isPresent()).isEqualTo(commit);
+			assertThat(hasInvoice(job)).isEqualTo(commit);
+		});
+	}
+
+	@Test
+	void handleThatWasOpenedBeforeSpringsTransactionCommitsItsRowWithoutTheJob() {
+		TestJobStore.application(database).run((context) -> {
+			try (Handle handle = jdbi(context.getBean(DataSource.class)).open()) {
+				UUID job = context.getBean(TransactionTemplate.class).execute((status) -> {
+					UUID id = saveInvoice(handle, context.getBean(Queue.class));
+					status.setRollbackOnly();
 					return id;
 				});
-				assertThat(context.getBean(Jobs.class).find(job).isPresent()).isEqualTo(commit);
-				assertThat(jdbc.queryForObject("select exists (select from invoice)", Boolean.class)).isEqualTo(commit);
+				assertThat(context.getBean(Jobs.class).find(job)).isEmpty();
+				assertThat(hasInvoice(job)).isTrue();
 			}
 		});
+	}
+
+	private static Jdbi jdbi(DataSource dataSource) {
+		// tag::jdbi[]
+		Jdbi jdbi = Jdbi.create(new TransactionAwareDataSourceProxy(dataSource));
+		// end::jdbi[]
+		return jdbi;
+	}
+
+	private static UUID saveInvoice(Handle handle, Queue queue) {
+		UUID job = queue.enqueue("invoice.capture", 1);
+		handle.execute("insert into invoice values (?)", job);
+		return job;
+	}
+
+	private static boolean hasInvoice(UUID job) {
+		return jdbc.queryForObject("select exists (select from invoice where job_id = ?)", Boolean.class, job);
 	}
 
 	@Test
