@@ -5,20 +5,26 @@ import java.util.List;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.recurring.Recurring;
 
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.stereotype.Component;
 
 /**
  * The recurring job of "Rebuild two indexes every week".
  */
+// tag::rebuild[]
+@Component
 class IndexRebuild {
 
 	private final JdbcTemplate jdbc;
 
-	IndexRebuild(JdbcTemplate jdbc) {
-		this.jdbc = jdbc;
+	IndexRebuild(@Value("${spring.datasource.url}") String url,
+			@Value("${spring.flyway.user:${spring.datasource.username}}") String owner,
+			@Value("${spring.flyway.password:${spring.datasource.password}}") String password) {
+		this.jdbc = new JdbcTemplate(new DriverManagerDataSource(url, owner, password));
 	}
 
-	// tag::rebuild[]
 	@JobHandler(value = "indexes.rebuild", executionTimeout = "6h")
 	@Recurring(cron = "0 0 3 * * SUN", zone = "UTC")
 	void rebuild() {
@@ -31,6 +37,6 @@ class IndexRebuild {
 		this.jdbc.execute("reindex index concurrently workhorse.job_tags_idx");
 		this.jdbc.execute("reindex index concurrently workhorse.event_payload_idx");
 	}
-	// end::rebuild[]
 
 }
+// end::rebuild[]

@@ -95,7 +95,9 @@ class IndexRebuildDocsIntegrationTests {
 			throws Exception {
 		try (Connection other = this.database.newConnection(); Statement statement = other.createStatement()) {
 			statement.execute("begin; lock workhorse.job in %s mode".formatted(lock));
-			CompletableFuture<Void> first = CompletableFuture.runAsync(new IndexRebuild(this.jdbc)::rebuild);
+			IndexRebuild recipe = new IndexRebuild(this.database.jdbcUrl(), this.database.username(),
+					this.database.password());
+			CompletableFuture<Void> first = CompletableFuture.runAsync(recipe::rebuild);
 			Polling.await("the copy").until(this::invalidIndexes, List.of(leftover)::equals);
 			TestJobStore.application(this.database).withBean(Mails.class).run((context) -> {
 				UUID mail = context.getBean(Queue.class).enqueue("mail", "ada", EnqueueOptions.defaults().tags("a"));

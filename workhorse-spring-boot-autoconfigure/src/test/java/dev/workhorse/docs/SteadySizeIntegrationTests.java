@@ -182,7 +182,7 @@ class SteadySizeIntegrationTests {
 			new Maintenance(this.database.dataSource(), "workhorse", RetentionSettings.DEFAULTS).run();
 		}
 		this.jdbc.execute("vacuum " + String.join(", ", this.tables));
-		new IndexRebuild(this.jdbc).rebuild();
+		new IndexRebuild(this.database.jdbcUrl(), this.database.username(), this.database.password()).rebuild();
 	}
 
 	private Map<String, Long> rows() {
