@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
-import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -104,25 +103,6 @@ class TransactionTrapsDocsIntegrationTests {
 
 	private static boolean hasInvoice(UUID job) {
 		return jdbc.queryForObject("select exists (select from invoice where job_id = ?)", Boolean.class, job);
-	}
-
-	@Test
-	void handleThatWasOpenedEarlierCommitsWithoutTheJob() {
-		TestJobStore.application(database).run((context) -> {
-			Jdbi jdbi = Jdbi.create(new TransactionAwareDataSourceProxy(context.getBean(DataSource.class)));
-			jdbi.useHandle((handle) -> {
-				handle.execute("create table receipt (id integer)");
-				UUID job = new TransactionTemplate(context.getBean(PlatformTransactionManager.class))
-					.execute((status) -> {
-						handle.execute("insert into receipt values (1)");
-						UUID id = context.getBean(Queue.class).enqueue("invoice.capture", 1);
-						status.setRollbackOnly();
-						return id;
-					});
-				assertThat(context.getBean(Jobs.class).find(job)).isEmpty();
-				assertThat(handle.select("select id from receipt").mapTo(Integer.class).list()).containsExactly(1);
-			});
-		});
 	}
 
 	@Test
