@@ -72,7 +72,11 @@ record Arguments(List<String> only, int warmUp, int rounds, Duration each, doubl
 	 * Return the options that set how long a case lasts, and how many jobs it has.
 	 */
 	String sizeOptions() {
-		return "--millis " + this.each.toMillis() + ((this.scale != 1) ? " --scale " + this.scale : "");
+		return "--millis " + this.each.toMillis() + scaleOption();
+	}
+
+	String scaleOption() {
+		return (this.scale != 1) ? " --scale " + this.scale : "";
 	}
 
 	int jobs(int number) {

@@ -23,8 +23,7 @@ final class BacklogWorkload implements Workload {
 				new Backlog(arguments.jobs(DRAINED), arguments.jobs(1_000_000)));
 		List<Figures> rates = new ArrayList<>();
 		backlogs.forEach((backlog) -> rates.add(new Figures()));
-		int rounds = Math.min(3, arguments.rounds());
-		for (int round = 0; round <= rounds; round++) {
+		for (int round = 0; round <= arguments.rounds(); round++) {
 			for (int i = 0; i < backlogs.size(); i++) {
 				double rate = rate(database, backlogs.get(i), arguments.jobs(DRAINED));
 				if (round > 0) {
@@ -40,6 +39,11 @@ final class BacklogWorkload implements Workload {
 		}
 		database.truncate();
 		return new Section(table + "\nThe first %,d jobs of each backlog.".formatted(arguments.jobs(DRAINED)), null);
+	}
+
+	@Override
+	public String method(Arguments arguments, String machine) {
+		return "%s; `--rounds %d%s`.%n".formatted(machine, arguments.rounds(), arguments.scaleOption());
 	}
 
 	private static double rate(BenchmarkDatabase database, Backlog backlog, int jobs) throws InterruptedException {

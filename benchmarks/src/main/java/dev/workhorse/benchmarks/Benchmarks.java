@@ -12,13 +12,10 @@ import org.slf4j.LoggerFactory;
 public final class Benchmarks {
 
 	private static final List<Workload> WORKLOADS = List.of(new RequestsWorkload(), new SteadyWorkload(),
-			new FleetWorkload(), new EnqueueWorkload(), new EventsWorkload(), new SqlEventsWorkload(),
-			new KeyedEventsWorkload(), DrainWorkload.noOp(), DrainWorkload.payloads(), new BurstWorkload(),
-			new WorkflowsWorkload(), new GroupWorkload(), new BulkWorkload(), new LatencyWorkload(),
-			new RecurringWorkload(), new BacklogWorkload(), new OldTransactionWorkload(), new OldSnapshotWorkload(),
-			new OldSnapshotLimitsWorkload(), new LimitsWorkload(), new PausedWorkload(), new ViewsWorkload(),
-			new WatchingWorkload(), new IdleWorkload(), new StoresWorkload(), new StoreListWorkload(),
-			new MemoryWorkload(), new NodesWorkload(), new SignalsWorkload(), new FlowWorkload());
+			new FleetWorkload(), new KeyedEventsWorkload(), new DrainWorkload(), new WorkflowsWorkload(),
+			new GroupWorkload(), new BulkWorkload(), new BacklogWorkload(), new OldSnapshotLimitsWorkload(),
+			new LimitsWorkload(), new PausedWorkload(), new ViewsWorkload(), new WatchingWorkload(), new IdleWorkload(),
+			new StoresWorkload(), new MemoryWorkload(), new FlowWorkload());
 
 	private Benchmarks() {
 	}

@@ -32,7 +32,7 @@ final class BulkWorkload implements Workload {
 	private static final Duration PATIENCE = Duration.ofMinutes(5);
 
 	/** Logs a stack trace for each job that fails on purpose. */
-	private static final Logger WORKER_LOG = (Logger) LoggerFactory.getLogger("dev.workhorse.internal");
+	private static final Logger WORKER_LOG = (Logger) LoggerFactory.getLogger("dev.workhorse.failures");
 
 	@Override
 	public String name() {
@@ -64,6 +64,11 @@ final class BulkWorkload implements Workload {
 			}
 		}
 		return new Section(table(rows), null);
+	}
+
+	@Override
+	public String method(Arguments arguments, String machine) {
+		return "%s; `--rounds %d%s`.%n".formatted(machine, arguments.rounds(), arguments.scaleOption());
 	}
 
 	private static String table(List<Row> rows) {

@@ -1,8 +1,6 @@
 package dev.workhorse.benchmarks;
 
-import java.time.Duration;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
@@ -21,22 +19,9 @@ interface Contender extends AutoCloseable {
 	String settings();
 
 	/**
-	 * Accept a job under a key that keeps a second one out, while the first exists.
-	 */
-	void enqueue(String key, Payload payload);
-
-	/**
 	 * Accept jobs in the largest batches it takes.
 	 */
 	void enqueueAll(List<Payload> payloads);
-
-	/**
-	 * Let jobs recur from the next start on, for the first time after one interval.
-	 * @param jobs how many
-	 * @param interval how often each of them runs
-	 * @param late told how long after its planned time each run begins
-	 */
-	void recur(int jobs, Duration interval, Consumer<Duration> late);
 
 	/**
 	 * Run jobs from now on.

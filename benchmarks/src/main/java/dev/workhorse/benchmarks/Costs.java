@@ -41,13 +41,6 @@ final class Costs {
 	}
 
 	/**
-	 * Return the cells for WAL bytes, statements and round trips.
-	 */
-	String usageCells() {
-		return this.used.perEach(this.count);
-	}
-
-	/**
 	 * Return the ratio of CPU time to another case, with that case's name.
 	 */
 	String against(Costs other, String name) {

@@ -4,13 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.github.kagkarlsson.scheduler.Scheduler;
 import com.github.kagkarlsson.scheduler.SchedulerBuilder;
 import com.github.kagkarlsson.scheduler.SchedulerClient;
@@ -19,11 +16,7 @@ import com.github.kagkarlsson.scheduler.serializer.JacksonSerializer;
 import com.github.kagkarlsson.scheduler.task.ExecutionComplete;
 import com.github.kagkarlsson.scheduler.task.TaskInstance;
 import com.github.kagkarlsson.scheduler.task.helper.OneTimeTask;
-import com.github.kagkarlsson.scheduler.task.helper.RecurringTaskWithPersistentSchedule;
-import com.github.kagkarlsson.scheduler.task.helper.ScheduleAndData;
 import com.github.kagkarlsson.scheduler.task.helper.Tasks;
-import com.github.kagkarlsson.scheduler.task.schedule.FixedDelay;
-import com.github.kagkarlsson.scheduler.task.schedule.Schedule;
 import com.zaxxer.hikari.HikariDataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -46,8 +39,6 @@ final class DbSchedulerContender implements Contender {
 
 	private final BenchmarkDatabase database;
 
-	private final Duration poll;
-
 	private final SchedulerClient client;
 
 	private volatile LongConsumer handler = (number) -> {
@@ -56,24 +47,11 @@ final class DbSchedulerContender implements Contender {
 	private final OneTimeTask<Payload> task = Tasks.oneTime("benchmark", Payload.class)
 		.execute((instance, context) -> this.handler.accept(instance.getData().number()));
 
-	private volatile Consumer<Duration> late = (lateness) -> {
-	};
-
-	private final RecurringTaskWithPersistentSchedule<Recurring> recurring = Tasks
-		.recurringWithPersistentSchedule("recurring", Recurring.class)
-		.execute((instance, context) -> this.late
-			.accept(Duration.between(context.getExecution().getExecutionTime(), Instant.now())));
-
 	private @Nullable HikariDataSource pool;
 
 	private @Nullable Scheduler scheduler;
 
 	DbSchedulerContender(BenchmarkDatabase database) {
-		this(database, POLL);
-	}
-
-	DbSchedulerContender(BenchmarkDatabase database, Duration poll) {
-		this.poll = poll;
 		this.database = database;
 		createTable(database);
 		this.client = client(database.pool(WORKERS));
@@ -84,7 +62,7 @@ final class DbSchedulerContender implements Contender {
 	}
 
 	private SchedulerClient client(DataSource dataSource) {
-		return SchedulerClient.Builder.create(dataSource, List.of(this.task, this.recurring))
+		return SchedulerClient.Builder.create(dataSource, List.of(this.task))
 			.serializer(new JacksonSerializer())
 			.build();
 	}
@@ -96,7 +74,7 @@ final class DbSchedulerContender implements Contender {
 
 	@Override
 	public String settings() {
-		return settings(this.poll) + ", a pool of " + (WORKERS + 4);
+		return settings(POLL) + ", a pool of " + (WORKERS + 4);
 	}
 
 	static String settings(Duration poll) {
@@ -106,13 +84,6 @@ final class DbSchedulerContender implements Contender {
 
 	private TaskInstance<Payload> instance(String key, Payload payload) {
 		return this.task.instance(key, payload);
-	}
-
-	@Override
-	public void enqueue(String key, Payload payload) {
-		Scheduler running = this.scheduler;
-		SchedulerClient through = (running != null) ? running : this.client;
-		through.scheduleIfNotExists(instance(key, payload), Instant.now());
 	}
 
 	@Override
@@ -128,21 +99,11 @@ final class DbSchedulerContender implements Contender {
 	}
 
 	@Override
-	public void recur(int jobs, Duration interval, Consumer<Duration> lateness) {
-		this.late = lateness;
-		List<TaskInstance<?>> instances = IntStream.range(0, jobs)
-			.<TaskInstance<?>>mapToObj((i) -> new TaskInstance<>(this.recurring.getName(), "recurring-" + i,
-					new Recurring(interval.toSeconds())))
-			.toList();
-		this.client.scheduleBatch(instances, Instant.now().plus(interval));
-	}
-
-	@Override
 	public void start(LongConsumer handling, LongConsumer ended) {
 		this.handler = handling;
 		HikariDataSource opened = this.database.pool(WORKERS + 4);
 		this.pool = opened;
-		this.scheduler = start(Scheduler.create(opened, this.task, this.recurring), this.poll, ended);
+		this.scheduler = start(Scheduler.create(opened, this.task), POLL, ended);
 	}
 
 	static Scheduler start(SchedulerBuilder builder, Duration poll, LongConsumer ended) {
@@ -177,27 +138,6 @@ final class DbSchedulerContender implements Contender {
 	@Override
 	public void truncate() {
 		this.database.jdbc().execute("truncate scheduled_tasks");
-	}
-
-	/**
-	 * How often a recurring job runs.
-	 *
-	 * @param seconds the interval
-	 */
-	record Recurring(long seconds) implements ScheduleAndData {
-
-		@Override
-		@JsonIgnore
-		public Schedule getSchedule() {
-			return FixedDelay.ofSeconds((int) this.seconds);
-		}
-
-		@Override
-		@JsonIgnore
-		public @Nullable Object getData() {
-			return null;
-		}
-
 	}
 
 }

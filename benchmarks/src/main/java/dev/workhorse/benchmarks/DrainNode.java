@@ -87,7 +87,7 @@ public final class DrainNode {
 	/**
 	 * The pool of a worker.
 	 */
-	static HikariConfig pool(String jdbcUrl) {
+	private static HikariConfig pool(String jdbcUrl) {
 		HikariConfig config = new HikariConfig();
 		config.setJdbcUrl(jdbcUrl);
 		config.setMaximumPoolSize(6);

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 
 /**
@@ -23,32 +22,11 @@ final class DrainWorkload implements Workload {
 	/** A pass of the warm-up has a fifth of the jobs. */
 	private static final int WARM_UP_SHARE = 5;
 
-	private final String name;
-
-	private final int jobs;
-
-	private final boolean large;
-
-	private final Duration work;
-
-	private DrainWorkload(String name, int jobs, boolean large, Duration work) {
-		this.name = name;
-		this.jobs = jobs;
-		this.large = large;
-		this.work = work;
-	}
-
-	static Workload noOp() {
-		return new DrainWorkload("drain", 50_000, false, Duration.ZERO);
-	}
-
-	static Workload payloads() {
-		return new DrainWorkload("drain-payloads", 20_000, true, Duration.ofMillis(2));
-	}
+	private static final int JOBS = 50_000;
 
 	@Override
 	public String name() {
-		return this.name;
+		return "drain";
 	}
 
 	@Override
@@ -78,17 +56,17 @@ final class DrainWorkload implements Workload {
 	}
 
 	private int jobsOf(Contender contender) {
-		return (contender instanceof JobRunrContender) ? this.jobs / SLOW_SHARE : this.jobs;
+		return (contender instanceof JobRunrContender) ? JOBS / SLOW_SHARE : JOBS;
 	}
 
 	private Drained drain(BenchmarkDatabase database, Contender contender, int number) throws InterruptedException {
 		contender.truncate();
-		contender.enqueueAll((this.large) ? Payload.webhooks(number)
-				: LongStream.range(0, number).mapToObj(Payload::small).toList());
+		contender.enqueueAll(LongStream.range(0, number).mapToObj(Payload::small).toList());
 		database.settle();
 		CountDownLatch done = new CountDownLatch(number);
 		Usage before = Usage.read(database.jdbc());
-		contender.start((job) -> work(), (ended) -> done.countDown());
+		contender.start((job) -> {
+		}, (ended) -> done.countDown());
 		long start = System.nanoTime();
 		long left = done.getCount();
 		boolean complete = done.await(PATIENCE.toSeconds(), TimeUnit.SECONDS);
@@ -99,12 +77,6 @@ final class DrainWorkload implements Workload {
 			throw new IllegalStateException(contender.name() + " has not ended " + done.getCount() + " jobs");
 		}
 		return new Drained(left / seconds, used.perEach(number));
-	}
-
-	private void work() {
-		if (!this.work.isZero()) {
-			LockSupport.parkNanos(this.work.toNanos());
-		}
 	}
 
 	private Section section(List<Contender> contenders, Contender workhorse, Map<Contender, Figures> rates,
@@ -123,9 +95,7 @@ final class DrainWorkload implements Workload {
 			bars.add(new Chart.Bar(contender.name(), own.median(), contender == workhorse));
 			settings.append("\n%s: %s.".formatted(contender.name(), contender.settings()));
 		}
-		// the settings are the same for both sizes of payloads
-		String text = (this.large) ? table.toString() : table.append(settings).toString();
-		return new Section(text, Chart.bars("Jobs worked off in a second", bars));
+		return new Section(table.append(settings).toString(), Chart.bars("Jobs worked off in a second", bars));
 	}
 
 	private record Drained(double rate, String usage) {

@@ -83,6 +83,11 @@ final class FlowWorkload implements Workload {
 		return section(minutes);
 	}
 
+	@Override
+	public String method(Arguments arguments, String machine) {
+		return "%s; `--minutes %d`.%n".formatted(machine, arguments.flow().toMinutes());
+	}
+
 	private static Minute minute(BenchmarkDatabase database, List<Double> waited, long removed) {
 		return database.jdbc()
 			.query(SIZES,

@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 import javax.sql.DataSource;
@@ -38,11 +37,6 @@ final class JobRunrContender implements Contender {
 	private static volatile LongConsumer ended = (number) -> {
 	};
 
-	private static volatile Consumer<Duration> late = (lateness) -> {
-	};
-
-	private static volatile long interval = 1;
-
 	private final BenchmarkDatabase database;
 
 	private final JsonMapper mapper = new JacksonJsonMapper();
@@ -74,8 +68,7 @@ final class JobRunrContender implements Contender {
 		return SETTINGS + ", a pool of " + (WORKERS + 4);
 	}
 
-	@Override
-	public void enqueue(String key, Payload payload) {
+	void enqueue(String key, Payload payload) {
 		this.scheduler.enqueue(UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)),
 				new Request(payload.number(), payload.text()));
 	}
@@ -83,25 +76,6 @@ final class JobRunrContender implements Contender {
 	@Override
 	public void enqueueAll(List<Payload> payloads) {
 		this.scheduler.enqueue(payloads.stream().map((payload) -> new Request(payload.number(), payload.text())));
-	}
-
-	/**
-	 * It does not tell the planned time, but runs cron expressions by the clock. It
-	 * allows no interval below 5 seconds.
-	 */
-	@Override
-	public void recur(int jobs, Duration every, Consumer<Duration> lateness) {
-		late = lateness;
-		interval = every.toMillis();
-		for (int i = 0; i < jobs; i++) {
-			if (every.toSeconds() < 60) {
-				this.scheduler.scheduleRecurrently("recurring-" + i, "*/%d * * * * *".formatted(every.toSeconds()),
-						new Recurring());
-			}
-			else {
-				this.scheduler.scheduleRecurrently("recurring-" + i, every, new Recurring());
-			}
-		}
 	}
 
 	@Override
@@ -115,7 +89,7 @@ final class JobRunrContender implements Contender {
 		BackgroundJobServer started = new BackgroundJobServer(this.storage, this.mapper, new JobActivator() {
 			@Override
 			public <T> T activateJob(Class<T> type) {
-				return type.cast((type == RecurringHandler.class) ? new RecurringHandler() : new RequestHandler());
+				return type.cast(new RequestHandler());
 			}
 		}, configuration);
 		started.start();
@@ -132,7 +106,7 @@ final class JobRunrContender implements Contender {
 
 	@Override
 	public void truncate() {
-		this.database.jdbc().execute("truncate jobrunr_jobs, jobrunr_recurring_jobs");
+		this.database.jdbc().execute("truncate jobrunr_jobs");
 	}
 
 	/**
@@ -146,30 +120,6 @@ final class JobRunrContender implements Contender {
 		@Override
 		public Class<RequestHandler> getJobRequestHandler() {
 			return RequestHandler.class;
-		}
-
-	}
-
-	/**
-	 * A recurring job.
-	 */
-	public record Recurring() implements JobRequest {
-
-		@Override
-		public Class<RecurringHandler> getJobRequestHandler() {
-			return RecurringHandler.class;
-		}
-
-	}
-
-	/**
-	 * The handler of recurring jobs.
-	 */
-	public static final class RecurringHandler implements JobRequestHandler<Recurring> {
-
-		@Override
-		public void run(Recurring request) {
-			late.accept(Duration.ofMillis(System.currentTimeMillis() % interval));
 		}
 
 	}

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 
 /**
  * The database cost of a lone job in a queue with a limit, long after somebody took a
- * snapshot. The jobs in between end as in {@link OldSnapshotWorkload}.
+ * snapshot. The jobs in between end as in {@link OldSnapshot}.
  */
 final class OldSnapshotLimitsWorkload implements Workload {
 
@@ -50,7 +50,7 @@ final class OldSnapshotLimitsWorkload implements Workload {
 			Rounds without = measure(database, arguments, warmUp, limit, false);
 			database.truncate();
 			try (Connection report = database.pool(1).getConnection()) {
-				OldSnapshotWorkload.holdSnapshot(report);
+				OldSnapshot.hold(report);
 				endJobs(database, limit, ended);
 				Rounds with = measure(database, arguments, warmUp, limit, true);
 				table.append("| %s | %s | %s | %s |%n".formatted(limit.cell(), without.cells(), with.cells(),
@@ -63,7 +63,7 @@ final class OldSnapshotLimitsWorkload implements Workload {
 
 	private static void endJobs(BenchmarkDatabase database, QueueLimit limit, int jobs) {
 		String key = "'key-' || abs(mod(hashtext(id::text), %d))".formatted(WorkhorseNode.KEYS);
-		database.jdbc().execute(OldSnapshotWorkload.endWorkhorseJobs(LoneJobs.queue(limit), key).formatted(jobs));
+		database.jdbc().execute(OldSnapshot.endJobs(LoneJobs.queue(limit), key).formatted(jobs));
 		if (limit == QueueLimit.RATE || limit == QueueLimit.RATE_PER_KEY) {
 			database.jdbc().execute(LOG_STARTS.formatted((limit == QueueLimit.RATE) ? "''" : key));
 		}

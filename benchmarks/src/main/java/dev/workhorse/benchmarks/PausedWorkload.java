@@ -70,7 +70,7 @@ final class PausedWorkload implements Workload {
 		fill(database, limit, paused);
 		try (Connection report = database.pool(1).getConnection()) {
 			if (underSnapshot) {
-				OldSnapshotWorkload.holdSnapshot(report);
+				OldSnapshot.hold(report);
 			}
 			try (LoneJobs node = new LoneJobs(database, limit)) {
 				awaitParking(database, paused);

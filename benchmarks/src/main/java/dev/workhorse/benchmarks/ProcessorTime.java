@@ -7,10 +7,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -20,13 +18,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
 final class ProcessorTime {
 
 	private ProcessorTime() {
-	}
-
-	/**
-	 * The JVMs that this one has started.
-	 */
-	static Duration ofNodes() {
-		return of(ProcessHandle.current().children(), (command) -> command.endsWith("java"));
 	}
 
 	/**
@@ -74,13 +65,6 @@ final class ProcessorTime {
 
 	private static Duration inTicks(ProcessHandle process) {
 		return process.info().totalCpuDuration().orElse(Duration.ZERO);
-	}
-
-	private static Duration of(Stream<ProcessHandle> processes, Predicate<String> command) {
-		return processes.map(ProcessHandle::info)
-			.filter((process) -> process.command().filter(command).isPresent())
-			.flatMap((process) -> process.totalCpuDuration().stream())
-			.reduce(Duration.ZERO, Duration::plus);
 	}
 
 }

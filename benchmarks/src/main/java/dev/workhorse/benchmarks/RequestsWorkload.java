@@ -22,7 +22,7 @@ final class RequestsWorkload implements Workload {
 	private static final int THREADS = 16;
 
 	/** The numbers of threads at which new keys are measured. */
-	static final List<Integer> NEW_KEY_THREADS = List.of(1, THREADS);
+	private static final List<Integer> NEW_KEY_THREADS = List.of(1, THREADS);
 
 	private static final String NEW_KEY = "new-key";
 

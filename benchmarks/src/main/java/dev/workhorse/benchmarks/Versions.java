@@ -13,8 +13,7 @@ import dev.workhorse.internal.release.Release;
 final class Versions {
 
 	private static final List<Peer> PEERS = List.of(new Peer("db-scheduler", "db-scheduler"),
-			new Peer("JobRunr", "jobrunr"), new Peer("DBOS", "transact"),
-			new Peer("Spring Modulith", "spring-modulith-events-core"));
+			new Peer("JobRunr", "jobrunr"), new Peer("DBOS", "transact"));
 
 	private Versions() {
 	}

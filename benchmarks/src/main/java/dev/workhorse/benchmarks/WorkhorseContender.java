@@ -1,24 +1,18 @@
 package dev.workhorse.benchmarks;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.JobOptions;
-import dev.workhorse.Queue;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.observation.WorkhorseListener.AttemptEnded;
-import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 final class WorkhorseContender implements Contender {
 
 	static final String TYPE = "benchmark";
-
-	private static final String RECURRING = "recurring";
 
 	static final int BATCH = 1_000;
 
@@ -48,9 +40,6 @@ final class WorkhorseContender implements Contender {
 	private final UnaryOperator<WorkhorseBuilder> settings;
 
 	private @Nullable Workhorse node;
-
-	private Consumer<Duration> late = (lateness) -> {
-	};
 
 	WorkhorseContender(BenchmarkDatabase database) {
 		this(database, (builder) -> builder);
@@ -92,11 +81,6 @@ final class WorkhorseContender implements Contender {
 		}
 	}
 
-	private Queue queue() {
-		Workhorse working = this.node;
-		return ((working != null) ? working : this.accepting).queue();
-	}
-
 	@Override
 	public String name() {
 		return "Workhorse";
@@ -108,26 +92,13 @@ final class WorkhorseContender implements Contender {
 	}
 
 	@Override
-	public void enqueue(String key, Payload payload) {
-		queue().enqueue(TYPE, payload, EnqueueOptions.idempotencyKey(key));
-	}
-
-	@Override
 	public void enqueueAll(List<Payload> payloads) {
 		for (int first = 0; first < payloads.size(); first += BATCH) {
 			List<EnqueueRequest> requests = new ArrayList<>(BATCH);
 			for (Payload payload : payloads.subList(first, Math.min(payloads.size(), first + BATCH))) {
 				requests.add(new EnqueueRequest(TYPE, payload));
 			}
-			queue().enqueueAll(requests);
-		}
-	}
-
-	@Override
-	public void recur(int jobs, Duration interval, Consumer<Duration> lateness) {
-		this.late = lateness;
-		for (int i = 0; i < jobs; i++) {
-			this.accepting.recurringJobs().put("recurring-" + i, RECURRING, null, Recurrence.every(interval));
+			this.accepting.queue().enqueueAll(requests);
 		}
 	}
 
@@ -147,11 +118,6 @@ final class WorkhorseContender implements Contender {
 			})
 			.handler(HandlerDefinition.of(TYPE, Payload.class, (payload, context) -> {
 				handler.accept(payload.number());
-				return null;
-			}))
-			.handler(HandlerDefinition.of(RECURRING, Object.class, (payload, context) -> {
-				this.late
-					.accept(Duration.between(Objects.requireNonNull(context.occurrence()).planned(), Instant.now()));
 				return null;
 			}))
 			.build();

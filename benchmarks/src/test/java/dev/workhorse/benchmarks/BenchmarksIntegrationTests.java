@@ -27,17 +27,15 @@ class BenchmarksIntegrationTests {
 	@Test
 	void writesItsReport(@TempDir Path directory) throws Exception {
 		Path report = directory.resolve("performance.md");
-		Benchmarks.run(Arguments.parse("--only", "requests,steady,enqueue,events,keyed-events,old-transaction,idle",
-				"--warm-up", "0", "--rounds", "1", "--millis", "30", "--scale", "0.01", "--report", report.toString()));
+		Benchmarks.run(Arguments.parse("--only", "requests,steady,keyed-events,drain,idle", "--warm-up", "0",
+				"--rounds", "1", "--millis", "30", "--scale", "0.01", "--report", report.toString()));
 		assertThat(report).content()
-			.contains("<!-- benchmark: enqueue -->", "| new key | 16 | JobRunr |", "| repeat | 16 | DBOS |",
+			.contains("<!-- benchmark: requests -->", "| new key | 16 | JobRunr |", "| repeat | 16 | DBOS |",
 					"of db-scheduler", "| in a transaction | Workhorse |", "| in a transaction | DBOS |",
-					"| after the commit | JobRunr |", "| alone | db-scheduler |", "without a warm-up",
-					"| new key | 16 | see [requests](#requests) |", ", JobRunr ", "| `whileUnfinished` |",
-					"<!-- benchmark: events -->", "of a row and an event, Spring Modulith", "| with 100 keys |",
-					"<!-- benchmark: old-transaction -->", "1,000 jobs, all of them", "<!-- benchmark: idle -->",
-					"| retries |");
-		assertThat(directory.resolve("images/performance-enqueue.svg")).exists();
+					"| after the commit | JobRunr |", "| alone | db-scheduler |", "without a warm-up", ", JobRunr ",
+					"| `whileUnfinished` |", "| with 100 keys |", "<!-- benchmark: drain -->",
+					"<!-- benchmark: idle -->", "| retries |");
+		assertThat(directory.resolve("images/performance-drain.svg")).exists();
 	}
 
 	@Test

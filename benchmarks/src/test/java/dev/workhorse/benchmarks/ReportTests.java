@@ -151,6 +151,13 @@ class ReportTests {
 	}
 
 	@Test
+	void methodNamesOnlyTheOptionsThatTheWorkloadReads() {
+		Arguments arguments = Arguments.parse("--rounds", "3", "--minutes", "4");
+		assertThat(new BulkWorkload().method(arguments, "2 cores")).startsWith("2 cores; `--rounds 3`.");
+		assertThat(new FlowWorkload().method(arguments, "2 cores")).startsWith("2 cores; `--minutes 4`.");
+	}
+
+	@Test
 	void argumentsAreChecked() throws Exception {
 		assertThat(Arguments.parse("--only", "drain,idle", "--rounds", "3").only()).containsExactly("drain", "idle");
 		assertThatIllegalArgumentException().isThrownBy(() -> Arguments.parse("--wrong", "1"))
