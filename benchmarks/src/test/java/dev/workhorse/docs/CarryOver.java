@@ -62,7 +62,7 @@ class CarryOver {
 	@JobHandler("reminders.carry-over")
 	void fromJobRunr(Instant dueAfter) {
 		int all = (int) this.storage.countJobs(StateName.SCHEDULED);
-		for (Job job : this.storage.getJobList(StateName.SCHEDULED, AmountBasedList.descOnScheduledAt(all))) {
+		for (Job job : this.storage.getJobList(StateName.SCHEDULED, AmountBasedList.descOnUpdatedAt(all))) {
 			JobDetails call = job.getJobDetails();
 			Instant due = job.<ScheduledState>getJobState().getScheduledAt();
 			if (due.isAfter(dueAfter) && call.getClassName().equals(JobRunrReports.class.getName())
