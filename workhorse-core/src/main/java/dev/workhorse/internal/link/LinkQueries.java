@@ -12,6 +12,7 @@ import dev.workhorse.InvalidRequestException;
 import dev.workhorse.Labeled;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.transaction.Queries;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.workflow.GroupProgress;
@@ -56,17 +57,17 @@ public final class LinkQueries {
 
 	private static final int MAX_LISTED_RESULT_BYTES = 4_096;
 
-	private final CallerTransaction transaction;
+	private final Queries primary;
 
 	private final PayloadCodec codec;
 
 	public LinkQueries(CallerTransaction transaction, PayloadCodec codec) {
-		this.transaction = transaction;
+		this.primary = transaction.onPrimary();
 		this.codec = codec;
 	}
 
 	public GroupProgress progress(UUID jobId) {
-		return this.transaction
+		return this.primary
 			.queryMany(COUNT_LINKS, new MapSqlParameterSource("id", jobId),
 					(row, index) -> new GroupCounts(row.getInt("total"), row.getInt("pending"), row.getInt("succeeded"),
 							row.getInt("failed"), row.getInt("cancelled"), row.getInt("removed")))
@@ -93,7 +94,7 @@ public final class LinkQueries {
 	}
 
 	private Stream<LinkedJob> stream(SqlStatement statement, UUID jobId, MapSqlParameterSource values) {
-		List<LinkedJobAtPosition> first = this.transaction.queryWithGenericPlan(statement,
+		List<LinkedJobAtPosition> first = this.primary.queryWithGenericPlan(statement,
 				values.addValue("id", jobId).addValue("max_jobs", PAGE_SIZE), this::read);
 		if (first.isEmpty() && isGroupCallback(jobId).isEmpty()) {
 			throw unknownJobException(jobId);
@@ -108,7 +109,7 @@ public final class LinkQueries {
 		if (page.size() < PAGE_SIZE) {
 			return List.of();
 		}
-		return this.transaction.queryWithGenericPlan(statement,
+		return this.primary.queryWithGenericPlan(statement,
 				values.addValue("after", page.get(PAGE_SIZE - 1).position()), this::read);
 	}
 
@@ -135,7 +136,7 @@ public final class LinkQueries {
 	}
 
 	private <T> Optional<T> find(SqlStatement statement, UUID jobId, RowMapper<T> mapper) {
-		return this.transaction.query(statement, new MapSqlParameterSource("id", jobId), mapper).stream().findFirst();
+		return this.primary.query(statement, new MapSqlParameterSource("id", jobId), mapper).stream().findFirst();
 	}
 
 	private static InvalidRequestException unknownJobException(UUID jobId) {

@@ -32,12 +32,24 @@ public final class DriverState {
 				&& other.name().equals(state.name());
 	}
 
+	/**
+	 * Whether the server has reported that it is a standby. Returns {@code false} if a
+	 * wrapper or a pooler hides that report.
+	 */
+	public static boolean isStandby(Connection connection) throws SQLException {
+		return "on".equals(reportedParameter(connection, "in_hot_standby"));
+	}
+
 	static @Nullable String serverEncoding(Connection connection) throws SQLException {
+		return reportedParameter(connection, "server_encoding");
+	}
+
+	private static @Nullable String reportedParameter(Connection connection, String name) throws SQLException {
 		if (connection.isWrapperFor(PGConnection.class)) {
-			return connection.unwrap(PGConnection.class).getParameterStatus("server_encoding");
+			return connection.unwrap(PGConnection.class).getParameterStatus(name);
 		}
 		return (callGetterByReflection(connection, "getParameterStatuses") instanceof Map<?, ?> parameters)
-				? (String) parameters.get("server_encoding") : null;
+				? (String) parameters.get(name) : null;
 	}
 
 	private static @Nullable Object callGetterByReflection(Connection connection, String getter) {

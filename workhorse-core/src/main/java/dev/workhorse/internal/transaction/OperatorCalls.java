@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  * Marks the database calls that are made for operators: by the Actuator endpoint, the
  * health details and the metrics. They must work even while hanging handlers hold all
  * connections of the application's pool, so they may use a {@link ConnectionReserve}.
- * They still join a transaction that their thread has open.
+ * They still join a transaction that their thread has open. {@link PrimaryQueries} marks
+ * its calls, too.
  */
 public final class OperatorCalls {
 

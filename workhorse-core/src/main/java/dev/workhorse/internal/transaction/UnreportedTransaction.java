@@ -62,7 +62,7 @@ final class UnreportedTransaction extends Transaction {
 		return transaction;
 	}
 
-	private static boolean isBoundWithoutTransaction(Object key, Object resource) {
+	static boolean isBoundWithoutTransaction(Object key, Object resource) {
 		// A connection that Spring has bound only because it was used during a
 		// transaction on another resource is marked as synchronized, but has no active
 		// JDBC transaction. The connection of a JPA transaction is marked as neither.

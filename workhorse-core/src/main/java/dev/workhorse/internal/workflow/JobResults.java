@@ -89,7 +89,7 @@ public final class JobResults {
 	}
 
 	private @Nullable EndedJob find(UUID jobId) {
-		List<EndedJob> found = this.transaction
+		List<EndedJob> found = this.transaction.onPrimary()
 			.execute((session) -> EndedJob.find(session.jdbc().withGenericPlans(), List.of(jobId)));
 		return (found.isEmpty()) ? null : found.get(0);
 	}
