@@ -40,6 +40,8 @@ final class Snippets {
 				sources.addAll(Book.find(directory, ".java"));
 			}
 		}
+		String production = "workhorse-spring-boot-autoconfigure/src/test/java/dev/workhorse/production";
+		sources.addAll(Book.find(production, ".java"));
 		sources.addAll(Book.find("workhorse-spring-boot-starter-test/src/test/kotlin", ".kt"));
 		return new Snippets(sources);
 	}

@@ -13,10 +13,10 @@ import org.springframework.stereotype.Component;
 
 // tag::interceptor[]
 @Component
-class TenantInterceptor implements WorkhorseInterceptor {
+public class TenantInterceptor implements WorkhorseInterceptor {
 
 	// wherever your application keeps the current tenant
-	static final ThreadLocal<String> tenant = new ThreadLocal<>();
+	public static final ThreadLocal<String> tenant = new ThreadLocal<>();
 
 	@Override
 	public <T> T aroundEnqueue(EnqueueCall call, Supplier<T> proceed) {
@@ -33,7 +33,8 @@ class TenantInterceptor implements WorkhorseInterceptor {
 	@Override
 	public <T> T aroundAttempt(JobContext job, Map<String, String> fields, Callable<T> proceed) throws Exception {
 		String previous = tenant.get();
-		tenant.set(fields.get("tenant"));
+		// a recurring job has no stored tenant
+		tenant.set(fields.getOrDefault("tenant", job.concurrencyKey()));
 		try {
 			return proceed.call();
 		}

@@ -1,0 +1,243 @@
+package dev.workhorse.production;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import javax.sql.DataSource;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.EnqueueRequest;
+import dev.workhorse.ReadOnlyTransactionException;
+import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.conductor.Conductor;
+import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.LiveKey;
+import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.recurring.RecurringJobs;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.Polling;
+import dev.workhorse.testsupport.PostgresServer;
+import dev.workhorse.testsupport.StatementCounter;
+import dev.workhorse.testsupport.TestDatabase;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.jdbc.support.JdbcUtils;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+/**
+ * Tries keys, results and bulk actions from a caller whose connection leads to a replica
+ * that has no jobs.
+ */
+@Tag(Kind.PROCESS)
+class ReadOnlyCallerIntegrationTests {
+
+	private static final Audit AUDIT = new Audit("test", "standby");
+
+	@AutoClose
+	private static final ProductionNode node = new ProductionNode();
+
+	private static final ThreadLocal<DataSource> route = new ThreadLocal<>();
+
+	private final DataSource primary = ReplicatedDatabase.connect(node.database.primary);
+
+	private final DataSource standby = ReplicatedDatabase.connect(node.database.standby);
+
+	@AfterEach
+	void forgetRoute() {
+		route.remove();
+	}
+
+	@Test
+	void keysAndSchedulesAreCurrent() {
+		Conductor conductor = node.bean(Conductor.class);
+		RecurringJobs schedules = node.bean(RecurringJobs.class);
+		UUID keyed = node.queue.enqueue("unhandled", 1, EnqueueOptions.idempotencyKey("click"));
+		UUID latest = conductor.invoke("unhandled", 1, InvokeOptions.latest("product"));
+		schedules.put("yearly", "unhandled", 1, Recurrence.cron("@yearly"));
+		node.onStandby(() -> {
+			LiveKey key = node.jobs.find(keyed).orElseThrow().key();
+			assertThat(node.jobs.holdsKey(keyed, "click")).isTrue();
+			assertThat(node.jobs.explain(key.scope(), "click").holder().jobId()).isEqualTo(keyed);
+			assertThat(node.jobs.findKeys(key.scope(), "click")).containsExactly(key);
+			assertThat(conductor.findUnfinished("unhandled", InvokeOptions.latest("product"))).contains(latest);
+			assertThat(schedules.find("yearly")).isPresent();
+			assertRefused(() -> node.queue.enqueue("unhandled", 1, EnqueueOptions.idempotencyKey("click")));
+			assertRefused(() -> node.jobs.releaseDigest(key.scope(), key.digest(), AUDIT));
+			assertRefused(() -> conductor.cancel("unhandled", InvokeOptions.latest("product"), AUDIT));
+		});
+	}
+
+	@Test
+	void resultIsCurrentAndAWaitIsRefused() {
+		UUID id = node.write("acme", () -> node.queue.enqueue("entry.add", "done"));
+		assertThat(node.workflows.await(id, String.class, Polling.TIMEOUT)).isEqualTo("done");
+		node.onStandby(() -> {
+			assertThat(node.jobs.find(id).orElseThrow().result()).isEqualTo("\"done\"");
+			assertThatIllegalStateException().isThrownBy(() -> node.workflows.await(id, String.class, Polling.TIMEOUT))
+				.withMessageEndingWith("wait after it has ended");
+		});
+	}
+
+	@Test
+	void dryRunIsCurrentAndBulkActionsAreRefused() {
+		UUID failed = node.queue.enqueue("entry.find", "no number", EnqueueOptions.defaults().maxAttempts(1));
+		TestJobStore.awaitState(node.context, failed, JobState.FAILED);
+		UUID group = node.workflows
+			.enqueueGroup(new EnqueueRequest("unhandled", 1), List.of(new EnqueueRequest("unhandled", 2)))
+			.jobId();
+		JobSearch search = JobSearch.all().among(List.of(failed));
+		UUID prepared = node.jobs.prepareBulk(BulkAction.retry(), search).id();
+		node.onStandby(() -> {
+			assertThat(node.jobs.retryAll(DeadLetterFilter.all(), "request", AUDIT, true)).isOne();
+			assertRefused(() -> node.jobs.retryAll(DeadLetterFilter.all(), "request", AUDIT, false));
+			assertRefused(() -> node.jobs.retry(failed, "request", AUDIT));
+			assertRefused(() -> node.jobs.redrive(failed, "request", AUDIT));
+			assertRefused(() -> node.jobs.prepareBulk(BulkAction.cancel(), search));
+			assertRefused(() -> node.jobs.completeBulk(prepared, AUDIT));
+			assertRefused(() -> node.jobs.erase(search, AUDIT));
+			assertRefused(() -> node.jobs.purge("default", AUDIT));
+			assertRefused(() -> node.workflows.cancelMembers(group, AUDIT));
+		});
+		assertThat(node.write(() -> node.jobs.dismissAll(DeadLetterFilter.all(), AUDIT, false))).isOne();
+	}
+
+	@Test
+	void readWorksWhileThePrimarysPoolIsFull() throws SQLException {
+		UUID id = node.queue.enqueue("unhandled", 1);
+		HikariDataSource pool = node.context.getBean("primary", HikariDataSource.class);
+		List<Connection> held = new ArrayList<>();
+		try {
+			while (held.size() < pool.getMaximumPoolSize()) {
+				held.add(pool.getConnection());
+			}
+			node.onStandby(() -> assertThat(node.jobs.find(id)).isPresent());
+		}
+		finally {
+			held.forEach(JdbcUtils::closeConnection);
+		}
+	}
+
+	@Test
+	void interruptedCallerGetsItsAnswerAndKeepsItsInterrupt() {
+		UUID id = node.queue.enqueue("unhandled", 1);
+		node.onStandby(() -> {
+			Thread.currentThread().interrupt();
+			boolean found = node.jobs.find(id).isPresent();
+			assertThat(Thread.interrupted()).isTrue();
+			assertThat(found).isTrue();
+		});
+	}
+
+	@Test
+	void routingByAThreadLocalNeedsNoTransaction() {
+		UUID id = node.write("acme", () -> node.queue.enqueue("entry.add", "routed"));
+		Workhorse client = routedClient(this.primary);
+		TestJobStore.awaitFinished(node.context, id);
+		route.set(this.standby);
+		assertThat(client.workflows().await(id, String.class, Duration.ofMillis(1))).isEqualTo("routed");
+	}
+
+	@Test
+	void oneUrlCanLeadToBothServers() {
+		UUID id = node.queue.enqueue("unhandled", 1);
+		Workhorse client = routedClient(eitherServer("primary"));
+		route.set(eitherServer("secondary"));
+		assertThat(client.jobs().list(JobFilter.all(), null, 1).items()).isEmpty();
+		assertThat(client.jobs().find(id)).isPresent();
+	}
+
+	@Test
+	void replicaNeedNotBeAStandby() {
+		UUID id = node.queue.enqueue("unhandled", 1);
+		try (TestDatabase copy = TestJobStore.migratedDatabase()) {
+			DataSource routing = routing(this.primary);
+			Jobs jobs = Workhorse.builder(routing).build().jobs();
+			route.set(copy.dataSource());
+			readOnly(routing).executeWithoutResult((status) -> assertThat(jobs.find(id)).isPresent());
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void nodeWithOneServerSendsOnlyItsQueryOnItsOwnConnection(boolean onlyStandby) {
+		List<Thread> senders = new CopyOnWriteArrayList<>();
+		DataSource counted = routing(StatementCounter
+			.on((onlyStandby) ? this.standby : this.primary, (sql) -> senders.add(Thread.currentThread()))
+			.dataSource());
+		RecurringJobs schedules = Workhorse.builder(counted).build().recurringJobs();
+		assertThat(schedules.find("none")).isEmpty();
+		senders.clear();
+		readOnly(counted).executeWithoutResult((status) -> assertThat(schedules.find("none")).isEmpty());
+		assertThat(senders).containsExactly(Thread.currentThread());
+	}
+
+	private Workhorse routedClient(DataSource usual) {
+		return Workhorse.builder(routing(usual)).build();
+	}
+
+	private DataSource routing(DataSource usual) {
+		return new AbstractRoutingDataSource() {
+
+			@Override
+			protected DataSource determineTargetDataSource() {
+				return Objects.requireNonNullElse(determineCurrentLookupKey(), usual);
+			}
+
+			@Override
+			protected DataSource determineCurrentLookupKey() {
+				return route.get();
+			}
+
+		};
+	}
+
+	private static DataSource eitherServer(String type) {
+		PostgresServer server = node.database.primary.server();
+		String url = node.database.primary.jdbcUrlOfPrimary(node.database.standby).replaceFirst("\\?.*", "");
+		DriverManagerDataSource dataSource = new DriverManagerDataSource(url, server.username(), server.password());
+		Properties properties = new Properties();
+		properties.setProperty("targetServerType", type);
+		dataSource.setConnectionProperties(properties);
+		return dataSource;
+	}
+
+	private static TransactionTemplate readOnly(DataSource dataSource) {
+		TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(dataSource));
+		transaction.setReadOnly(true);
+		return transaction;
+	}
+
+	private static void assertRefused(ThrowingCallable call) {
+		assertThatExceptionOfType(ReadOnlyTransactionException.class).isThrownBy(call);
+	}
+
+}
