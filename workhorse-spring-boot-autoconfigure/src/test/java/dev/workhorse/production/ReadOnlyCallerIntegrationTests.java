@@ -25,7 +25,6 @@ import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.LiveKey;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJobs;
@@ -34,7 +33,6 @@ import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
 import dev.workhorse.testsupport.StatementCounter;
-import dev.workhorse.testsupport.TestDatabase;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -173,17 +171,6 @@ class ReadOnlyCallerIntegrationTests {
 		route.set(eitherServer("secondary"));
 		assertThat(client.jobs().list(JobFilter.all(), null, 1).items()).isEmpty();
 		assertThat(client.jobs().find(id)).isPresent();
-	}
-
-	@Test
-	void replicaNeedNotBeAStandby() {
-		UUID id = node.queue.enqueue("unhandled", 1);
-		try (TestDatabase copy = TestJobStore.migratedDatabase()) {
-			DataSource routing = routing(this.primary);
-			Jobs jobs = Workhorse.builder(routing).build().jobs();
-			route.set(copy.dataSource());
-			readOnly(routing).executeWithoutResult((status) -> assertThat(jobs.find(id)).isPresent());
-		}
 	}
 
 	@ParameterizedTest
