@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
  * run the workloads
  * @param cases which rows of a table to measure
  * @param statements how many of the most frequent statements of each case to print
+ * @param distance how far away the database seems to be
  */
 record Arguments(List<String> only, int warmUp, int rounds, Duration each, double scale, Duration flow, Path report,
-		@Nullable String against, Cases cases, int statements) {
+		@Nullable String against, Cases cases, int statements, Distance distance) {
 
 	static Arguments parse(String... args) {
 		List<String> only = new ArrayList<>();
@@ -36,6 +37,8 @@ record Arguments(List<String> only, int warmUp, int rounds, Duration each, doubl
 		String against = null;
 		List<String> cases = new ArrayList<>();
 		int statements = 0;
+		double roundTrip = 0;
+		double commit = 0;
 		for (int i = 0; i < args.length; i += 2) {
 			if (i + 1 == args.length) {
 				throw new IllegalArgumentException(args[i] + " needs a value");
@@ -52,13 +55,15 @@ record Arguments(List<String> only, int warmUp, int rounds, Duration each, doubl
 				case "--against" -> against = value;
 				case "--case" -> cases.addAll(List.of(value.split(",")));
 				case "--statements" -> statements = Integer.parseInt(value);
+				case "--round-trip" -> roundTrip = Distance.parseMillis(args[i], value);
+				case "--commit" -> commit = Distance.parseMillis(args[i], value);
 				default -> throw new IllegalArgumentException("Unknown option " + args[i]
 						+ ": there are --only, --case, --statements, --warm-up, --rounds, --millis, --scale, --minutes,"
-						+ " --against and --report");
+						+ " --round-trip, --commit, --against and --report");
 			}
 		}
 		return new Arguments(List.copyOf(only), warmUp, rounds, each, scale, flow, report, against,
-				new Cases(List.copyOf(cases)), statements);
+				new Cases(List.copyOf(cases)), statements, new Distance(roundTrip, commit));
 	}
 
 	/**

@@ -1,5 +1,7 @@
 package dev.workhorse.benchmarks;
 
+import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,12 +60,15 @@ final class BenchmarkDatabase implements AutoCloseable {
 
 	private final JdbcTemplate jdbc;
 
-	BenchmarkDatabase() {
+	private final SimulatedNetwork network;
+
+	BenchmarkDatabase(Distance distance) throws IOException, SQLException {
 		this.server = PostgresServer.startOwn(SETTINGS);
 		this.database = TestDatabase.createOn(this.server.server(), "benchmarks",
 				(dataSource) -> Workhorse.builder(dataSource).build().prepareSchema());
 		this.jdbc = new JdbcTemplate(this.database.dataSource());
 		this.jdbc.execute("create extension pg_stat_statements");
+		this.network = new SimulatedNetwork(this.database.jdbcUrl(), this.jdbc, distance);
 	}
 
 	/**
@@ -128,14 +133,15 @@ final class BenchmarkDatabase implements AutoCloseable {
 	}
 
 	/**
-	 * Return the pool for preparations, whose round trips are not counted.
+	 * Return the pool for preparations, whose round trips are neither counted nor
+	 * delayed.
 	 */
 	DataSource dataSource() {
 		return this.database.dataSource();
 	}
 
 	String jdbcUrl() {
-		return this.database.jdbcUrl();
+		return this.network.route(this.database.jdbcUrl());
 	}
 
 	/**
@@ -143,8 +149,8 @@ final class BenchmarkDatabase implements AutoCloseable {
 	 * @return its JDBC URL
 	 */
 	String emptyDatabase() {
-		return TestDatabase.createOn(this.server.server(), "empty", (dataSource) -> {
-		}).jdbcUrl();
+		return this.network.route(TestDatabase.createOn(this.server.server(), "empty", (dataSource) -> {
+		}).jdbcUrl());
 	}
 
 	/**
@@ -154,7 +160,7 @@ final class BenchmarkDatabase implements AutoCloseable {
 		return remember(this.database.newDataSource((config) -> {
 			config.setMaximumPoolSize(size);
 			config.setMinimumIdle(size);
-			countRoundTrips(config);
+			connect(config);
 		}));
 	}
 
@@ -163,11 +169,12 @@ final class BenchmarkDatabase implements AutoCloseable {
 			config.setMaximumPoolSize(5);
 			config.setConnectionInitSql(PLANNER_SETTINGS);
 			config.addDataSourceProperty("prepareThreshold", 1);
-			countRoundTrips(config);
+			connect(config);
 		}));
 	}
 
-	private static void countRoundTrips(HikariConfig config) {
+	private void connect(HikariConfig config) {
+		config.setJdbcUrl(jdbcUrl());
 		config.addDataSourceProperty("socketFactory", RoundTrips.class.getName());
 	}
 
@@ -187,13 +194,16 @@ final class BenchmarkDatabase implements AutoCloseable {
 	String facts() {
 		String server = this.jdbc.queryForObject("select current_setting('server_version')", String.class);
 		int cores = Runtime.getRuntime().availableProcessors();
-		return "PostgreSQL %s, Java %s, %d cores".formatted(server, System.getProperty("java.version"), cores);
+		return "PostgreSQL %s, Java %s, %d cores".formatted(server, System.getProperty("java.version"), cores)
+				+ this.network.facts();
 	}
 
 	@Override
-	public void close() {
-		this.database.close();
-		this.server.close();
+	public void close() throws IOException, SQLException {
+		try (this.server; this.database) {
+			closePools();
+			this.network.close();
+		}
 	}
 
 }

@@ -15,7 +15,7 @@ public final class Benchmarks {
 			new FleetWorkload(), new KeyedEventsWorkload(), new DrainWorkload(), new WorkflowsWorkload(),
 			new GroupWorkload(), new BulkWorkload(), new BacklogWorkload(), new OldSnapshotLimitsWorkload(),
 			new LimitsWorkload(), new PausedWorkload(), new ViewsWorkload(), new WatchingWorkload(), new IdleWorkload(),
-			new StoresWorkload(), new MemoryWorkload(), new FlowWorkload());
+			new StoresWorkload(), new MemoryWorkload(), new EffectsWorkload(), new FlowWorkload());
 
 	private Benchmarks() {
 	}
@@ -49,7 +49,7 @@ public final class Benchmarks {
 					+ WORKLOADS.stream().map(Workload::name).toList());
 		}
 		Report report = new Report(arguments.report());
-		try (BenchmarkDatabase database = new BenchmarkDatabase()) {
+		try (BenchmarkDatabase database = new BenchmarkDatabase(arguments.distance())) {
 			if (arguments.scale() >= 1 && arguments.cases().words().isEmpty()) {
 				database.warmLog();
 			}
@@ -65,6 +65,7 @@ public final class Benchmarks {
 							Duration.ofNanos(System.nanoTime() - start).toSeconds());
 					String table = section.markdown().strip();
 					String method = workload.method(arguments, Versions.in(table) + ", " + database.facts());
+					System.out.println(method);
 					// a part of a table must not replace the whole
 					if (arguments.cases().words().isEmpty()) {
 						report.write(workload.name(), new Section(table + "\n\n" + method, section.chart()));

@@ -1,8 +1,5 @@
 package dev.workhorse.benchmarks;
 
-import java.time.Duration;
-import java.util.stream.Collectors;
-
 import dev.workhorse.Bounds;
 import dev.workhorse.testsupport.ChildJvm;
 
@@ -23,12 +20,7 @@ final class GroupWorkload implements Workload {
 			.jvmArgs("-Xmx256m", "-XX:TieredStopAtLevel=4")
 			.args(database.jdbcUrl(), members, Integer.toString(arguments.rounds()))
 			.start()) {
-			if (node.exitCode(Duration.ofMinutes(20)) != 0) {
-				throw new IllegalStateException("The node failed:\n" + String.join("\n", node.lines()));
-			}
-			return new Section(
-					node.lines().stream().filter((line) -> line.startsWith("|")).collect(Collectors.joining("\n")),
-					null);
+			return Section.printedBy(node);
 		}
 	}
 

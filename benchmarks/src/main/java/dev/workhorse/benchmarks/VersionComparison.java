@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,10 +24,10 @@ final class VersionComparison {
 	private VersionComparison() {
 	}
 
-	static void run(String commit, Arguments arguments) throws IOException, InterruptedException {
+	static void run(String commit, Arguments arguments) throws IOException, SQLException, InterruptedException {
 		String ownPath = System.getProperty("java.class.path");
 		String otherPath = classPathWith(commit);
-		try (BenchmarkDatabase server = new BenchmarkDatabase();
+		try (BenchmarkDatabase server = new BenchmarkDatabase(arguments.distance());
 				Version other = new Version(otherPath, server.emptyDatabase(), arguments);
 				Version own = new Version(ownPath, server.emptyDatabase(), arguments)) {
 			server.warmLog();
@@ -35,8 +36,8 @@ final class VersionComparison {
 			for (String name : (arguments.only().isEmpty()) ? VersionNode.CASES : arguments.only()) {
 				table.append(compare(name, other, own, arguments));
 			}
-			System.out.println(table);
 			String method = arguments.method(Versions.in(table.toString()) + ", " + server.facts());
+			System.out.println(table + "\n" + method);
 			new Report(arguments.report()).write("against", new Section(table + "\n" + method, null));
 		}
 	}

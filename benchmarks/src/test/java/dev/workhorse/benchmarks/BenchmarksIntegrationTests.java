@@ -2,6 +2,9 @@ package dev.workhorse.benchmarks;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
+
+import javax.sql.DataSource;
 
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
@@ -14,6 +17,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
@@ -39,6 +43,29 @@ class BenchmarksIntegrationTests {
 	}
 
 	@Test
+	void operatorsAndEffectsReachAllTheirJobs() throws Exception {
+		try (BenchmarkDatabase database = new BenchmarkDatabase(Distance.NONE)) {
+			DataSource pool = database.pool(4);
+			Workhorse node = Workhorse.builder(pool).build();
+			List<ToDoubleFunction<OperatorCase>> cases = List.of(OperatorCase::bulkCancel, OperatorCase::bulkRunNow,
+					OperatorCase::bulkReschedule, OperatorCase::cancel, OperatorCase::runNow,
+					OperatorCase::cancelByTag);
+			for (ToDoubleFunction<OperatorCase> each : cases) {
+				database.truncate();
+				assertThat(each.applyAsDouble(new OperatorCase(node, database.jdbc(), 100))).isPositive();
+			}
+			OperatorCase withoutJobs = new OperatorCase(node, database.jdbc(), 100);
+			database.truncate();
+			assertThatIllegalStateException().isThrownBy(withoutJobs::bulkCancel)
+				.withMessageStartingWith("Changed 0 of");
+			EffectBacklog effects = new EffectBacklog(pool, database.workerPool());
+			assertThatNoException().isThrownBy(() -> effects.rate(10, 2, 200));
+			assertThatIllegalStateException().isThrownBy(() -> effects.rate(1, 2, 2_000_000))
+				.withMessageStartingWith("0 of 1 jobs succeeded");
+		}
+	}
+
+	@Test
 	void watchesAnIncident(CapturedOutput output) throws Exception {
 		Benchmarks.run(Arguments.parse("--only", "watching", "--case", "1,looks", "--rounds", "1", "--millis", "5",
 				"--scale", "0.01"));
@@ -47,7 +74,7 @@ class BenchmarksIntegrationTests {
 
 	@Test
 	void viewsOfThePageCanBeLoaded() throws Exception {
-		try (BenchmarkDatabase database = new BenchmarkDatabase()) {
+		try (BenchmarkDatabase database = new BenchmarkDatabase(Distance.NONE)) {
 			PageViews page = new PageViews(Workhorse.builder(database.pool(2)).build(), database.jdbc());
 			assertThatNoException().isThrownBy(() -> page.load(List.of("queues", "queue-usage")));
 		}
