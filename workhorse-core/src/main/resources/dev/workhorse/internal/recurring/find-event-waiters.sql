@@ -1,8 +1,10 @@
 -- For each given job, finds one job that has awaited an event for over an hour without a timeout: the job itself, or a
 -- descendant that it waits for in the same way. A job without one gets no row. The search follows up to 100 waits
 -- for each given job, and up to 10 children of one parent.
+-- It also finds a job that has waited as long for a paused child, unless that child has the concurrency key of the
+-- given job: a paused customer's own schedule waits as it was told to.
 -- Locks: none.
--- Indexes: job_run_pk, job_wait_pk.
+-- Indexes: job_pk, job_run_pk, job_wait_pk; it scans part_pause.
 select given.id, found.job_id as waiter_id
 from unnest(cast(:ids as uuid[])) as given (id)
 cross join (select workhorse.clock() as at offset 0) as moment
@@ -30,6 +32,13 @@ cross join lateral (
   )
   select job_id
   from (select * from wait limit 100) as followed
-  where kind = 'event'
+  where kind = 'event' or (
+    select true
+    from workhorse.job_run as run
+    where run.job_id = followed.child_id and run.state = 'ready'
+      and run.concurrency_key is distinct from (select concurrency_key from workhorse.job where id = given.id)
+      and
+        \ir ../worker/pause/job-is-paused.part.sql
+  )
   limit 1
 ) as found

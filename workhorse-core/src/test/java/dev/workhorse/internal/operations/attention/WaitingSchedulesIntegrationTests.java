@@ -3,14 +3,20 @@ package dev.workhorse.internal.operations.attention;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 
+import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.handler.EventMatch;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.Issue;
+import dev.workhorse.operations.QueuePart;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -101,6 +107,41 @@ class WaitingSchedulesIntegrationTests extends AbstractFleetTests {
 			this.fleet.work();
 			assertThat(kinds()).isEmpty();
 		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 10, 25, 39 })
+	void pausedChildOfOneAmongManyTenantsIsAWarningUntilItIsResumed(int tenant) {
+		QueuePart part = skipARun(HOURLY, tenant);
+		assertThat(kinds()).containsExactlyInAnyOrder("paused", "recurring");
+		assertThat(this.fleet.issues()).map(Issue::nextStep)
+			.contains(NextStep.SCHEDULE_WAITING.text(lastJob("bill-all")));
+
+		this.web.jobs().partPauses().resume(part, new Audit("ada", "paid"));
+
+		this.fleet.workUntil(() -> succeeded("bill-all") == 1);
+		assertThat(kinds()).isEmpty();
+	}
+
+	@Test
+	void ownScheduleOfAPausedTenantIsQuiet() {
+		skipARun(HOURLY.concurrencyKey("tenant-10"), 10);
+		assertThat(kinds()).containsExactly("paused");
+	}
+
+	private QueuePart skipARun(Recurrence recurrence, int pausedTenant) {
+		List<String> tenants = IntStream.range(10, 40).mapToObj((number) -> "tenant-" + number).toList();
+		QueuePart part = QueuePart.ofTypeAndKey("default", "bill", "tenant-" + pausedTenant);
+		this.web.jobs().partPauses().pause(part, new Audit("ada", "unpaid"));
+		this.fleet.start(List.of(working("bill"), handler("bill-all", (value, job) -> {
+			tenants.forEach(
+					(tenant) -> job.invokeChild(tenant, "bill", "x", ChildOptions.defaults().concurrencyKey(tenant)));
+			return job.awaitAll(tenants, String.class);
+		}).recurring(recurrence)));
+		this.fleet.jump(HOUR);
+		this.fleet.workUntil(() -> succeeded("bill") == 29 && this.database.count("job_wait") > 0);
+		this.fleet.jump(HOUR.plusMinutes(1));
+		return part;
 	}
 
 	@Test
