@@ -36,7 +36,7 @@ final class BulkTraffic implements Traffic {
 			select format('%s is %s', job.id, state)
 			from workhorse.job
 			join workhorse.job_outcome on job_id = job.id
-			where type = ? and state = 'cancelled' and not 'wrong' = any (tags)
+			where type = ? and state = 'cancelled' and not 'wrong' = any (tags) and concurrency_key <> 'acme'
 			""";
 
 	/**
@@ -68,29 +68,31 @@ final class BulkTraffic implements Traffic {
 			EnqueueOptions options = EnqueueOptions.defaults()
 				.queue(KIND)
 				.tags(caller.chance(50) ? "wrong" : "right")
+				.concurrencyKey(caller.chance(25) ? "acme" : "Acme")
 				.delay(Duration.ofMillis(1 + caller.random().nextInt(1000)));
 			caller.ask(KIND, Caller.fresh(KIND),
 					(work) -> Answer.of(caller.queue().enqueueWithResult(KIND, work, options)));
 		}
 		else {
-			caller.maintain(KIND, () -> operate(caller.jobs(), caller.random().nextInt(5)));
+			caller.maintain(KIND, () -> operate(caller.jobs(), caller.random().nextInt(6)));
 		}
 	}
 
 	private static void operate(Jobs jobs, int choice) {
 		switch (choice) {
-			case 0 -> apply(jobs, BulkAction.cancel(), JOBS.tagged("wrong"));
-			case 1 -> apply(jobs, BulkAction.runNow(), JOBS);
+			case 0 -> apply(jobs, BulkAction.cancel(), JobSearch.of(JOBS.tagged("wrong")));
+			case 1 -> apply(jobs, BulkAction.runNow(), JobSearch.of(JOBS));
 			case 2 -> postpone(jobs);
 			case 3 -> jobs.overrideLimits(KIND,
 					QueueLimits.none().withConcurrency(1).withRate(20, Duration.ofMillis(100)), AUDIT);
+			case 4 -> apply(jobs, BulkAction.cancel(), JobSearch.of(JOBS).withConcurrencyKey("acme"));
 			default -> jobs.resetLimits(KIND, AUDIT);
 		}
 	}
 
 	private static void postpone(Jobs jobs) {
 		try {
-			apply(jobs, BulkAction.rescheduleTo(Instant.now().plusSeconds(1)), JOBS);
+			apply(jobs, BulkAction.rescheduleTo(Instant.now().plusSeconds(1)), JobSearch.of(JOBS));
 		}
 		catch (InvalidRequestException ex) {
 			// an outage has outlasted the delay
@@ -98,8 +100,8 @@ final class BulkTraffic implements Traffic {
 		}
 	}
 
-	private static void apply(Jobs jobs, BulkAction action, JobFilter filter) {
-		UUID id = jobs.prepareBulk(action, JobSearch.of(filter)).id();
+	private static void apply(Jobs jobs, BulkAction action, JobSearch search) {
+		UUID id = jobs.prepareBulk(action, search).id();
 		jobs.completeBulk(id, new Audit("chaos", id.toString()));
 	}
 

@@ -28,7 +28,8 @@ import dev.workhorse.testsupport.Polling;
 
 /**
  * People whose jobs spread their name over steps, children and events. Some are erased
- * while those jobs run, or after retention has removed the one with their tag.
+ * while those jobs run, or after retention has removed the one with their tag and
+ * concurrency key.
  */
 final class ErasureTraffic implements Traffic {
 
@@ -140,12 +141,13 @@ final class ErasureTraffic implements Traffic {
 	// is never erased.
 	private static Person arrive(Caller caller) {
 		Work work = Caller.fresh("person");
-		return new Person(work, order(caller.queue(), work).jobId(),
-				caller.queue().enqueue(VISIT, work, EnqueueOptions.defaults().tags(work.subject())));
+		return new Person(work, order(caller.queue(), work).jobId(), caller.queue()
+			.enqueue(VISIT, work, EnqueueOptions.defaults().tags(work.subject()).concurrencyKey(work.subject())));
 	}
 
 	private static EnqueueResult order(Queue queue, Work work) {
-		return queue.enqueueWithResult(ORDER, work, EnqueueOptions.idempotencyKey(work.subject()).tags(work.subject()));
+		return queue.enqueueWithResult(ORDER, work,
+				EnqueueOptions.idempotencyKey(work.subject()).tags(work.subject()).concurrencyKey(work.subject()));
 	}
 
 	private void eraseOldest(Jobs jobs) {
@@ -158,7 +160,10 @@ final class ErasureTraffic implements Traffic {
 	private void erase(Jobs jobs, Person person) {
 		try {
 			boolean removed = jobs.find(person.visit()).isEmpty();
-			jobs.erase(JobSearch.of(JobFilter.all().tagged(person.work().subject())), new Audit("chaos", "asked"));
+			String name = person.work().subject();
+			JobSearch search = (name.hashCode() % 2 == 0) ? JobSearch.all().withConcurrencyKey(name)
+					: JobSearch.of(JobFilter.all().tagged(name));
+			jobs.erase(search, new Audit("chaos", "asked"));
 			this.erased.add(person);
 			this.erasedAfterRetention.addAndGet((removed) ? 1 : 0);
 		}

@@ -15,12 +15,14 @@ import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
+import org.jspecify.annotations.Nullable;
 
 /** Bulk actions on the live jobs of a queue. */
 final class Bulk {
 
 	static List<Move> moves() {
-		return List.of(Move.sometimes(1, (draw) -> new CancelAll(draw.queue(), draw.call())),
+		return List.of(
+				Move.sometimes(1, (draw) -> new CancelAll(draw.queue(), (draw.oneIn(2)) ? "x" : null, draw.call())),
 				Move.sometimes(1, (draw) -> new RunAllNow(draw.queue())),
 				Move.sometimes(1, (draw) -> new Reschedule(draw.job((job) -> job.state == Job.State.PENDING))),
 				Move.sometimes(1, (draw) -> new PurgeOne(draw.job(Job::isLive))));
@@ -35,17 +37,19 @@ final class Bulk {
 		return jobs.completeBulk(jobs.prepareBulk(action, search).id(), World.AUDIT).applied();
 	}
 
-	/** Another call comes between the count and the action. */
-	record CancelAll(String queue, Step.Call between) implements Step {
+	/** Another call comes between the count and the action. A group narrows it. */
+	record CancelAll(String queue, @Nullable String group, Step.Call between) implements Step {
 		@Override
 		public void run(World world) {
-			List<Job> counted = world.jobs((job) -> job.isLive() && job.options.queue().equals(this.queue));
+			List<Job> counted = world.jobs((job) -> job.isLive() && job.options.queue().equals(this.queue)
+					&& (this.group == null || this.group.equals(job.options.group())));
 			// which of two linked jobs goes first decides who keeps their key
 			Step.assume(!counted.isEmpty() && counted.stream().noneMatch(Job::isBehind));
 			Map<Job, Integer> contents = counted.stream().collect(Collectors.toMap((job) -> job, (job) -> job.content));
 			Map<Job, Request> requests = new HashMap<>();
 			counted.forEach((job) -> requests.put(job, job.request));
-			BulkProgress count = world.api().jobs().prepareBulk(BulkAction.cancel(), in(this.queue));
+			JobSearch search = (this.group != null) ? in(this.queue).withConcurrencyKey(this.group) : in(this.queue);
+			BulkProgress count = world.api().jobs().prepareBulk(BulkAction.cancel(), search);
 			Violation.expect((long) counted.size(), count.total(), "count of a bulk cancel", counted);
 			world.run(this.between);
 			world.api().jobs().completeBulk(count.id(), World.AUDIT);

@@ -60,7 +60,8 @@ final class Erasures implements Feature {
 		List<Request> requests = caller.requests(1 + caller.random.nextInt(Round.SLICE));
 		requests.forEach((request) -> request.type = TYPE);
 		caller.enqueue("enqueue storing", requests, Request::toEnqueue);
-		Selection selection = new Selection(requests.get(0).queue, requests.get(0).tag);
+		Request first = requests.get(0);
+		Selection selection = new Selection(first.queue, first.tag, (caller.oneIn(3)) ? first.concurrencyKey : null);
 		this.selections.put(selection.apply(caller, CALL, BulkAction.erase()), selection);
 	}
 

@@ -92,7 +92,7 @@ class DeprecatedApiIntegrationTests {
 		assertThat(database.jobs().getClass().getMethods()).filteredOn(
 				(method) -> method.getDeclaringClass() == Jobs.class && !method.isAnnotationPresent(Deprecated.class))
 			.extracting(Method::getName)
-			.containsExactlyInAnyOrder("liveKeys", "resetLimits");
+			.containsExactlyInAnyOrder("liveKeys", "resetLimits", "stream");
 	}
 
 }

@@ -48,6 +48,7 @@ import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.PartPauses;
 import dev.workhorse.operations.QueueLimits;
 import dev.workhorse.operations.QueuePart;
+import dev.workhorse.operations.SearchHit;
 import dev.workhorse.operations.SearchStep;
 import dev.workhorse.operations.WorkerNode;
 import dev.workhorse.recurring.Recurrence;
@@ -655,6 +656,21 @@ class SeveralStoresIntegrationTests {
 
 	private static Duration untilPoll(Loops loops) {
 		return loops.loop(JobPromoter.class).overdue().negated();
+	}
+
+	@Test
+	void customerIsStreamedAndErasedInTheStoreOfTheCall() {
+		Workhorse node = start(this.tenants.builder().manual().handler(this.handler));
+		JobSearch hers = JobSearch.all().withConcurrencyKey(this.type);
+		EnqueueRequest request = new EnqueueRequest(this.type, "x",
+				EnqueueOptions.defaults().concurrencyKey(this.type));
+		node.inStore("a", () -> node.queue().enqueueAll(List.of(request)));
+		node.inStore("b", () -> node.queue().enqueueAll(Collections.nCopies(101, request)));
+		Supplier<Stream<SearchHit>> ofB = () -> node.inStore("b", () -> node.jobs().stream(hers));
+		assertThat(ofB.get().count()).isEqualTo(101);
+		assertThat(node.inStore("a", ofB.get()::count)).isEqualTo(101);
+		assertThat(node.inStore("b", () -> node.jobs().erase(hers, ADA)).applied()).isEqualTo(101);
+		assertThat(node.inStore("a", () -> node.jobs().erase(hers, ADA)).applied()).isOne();
 	}
 
 	@Test

@@ -1,7 +1,6 @@
 package dev.workhorse.docs.javadoc;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
@@ -18,10 +17,11 @@ import dev.workhorse.docs.javadoc.Invoicing.BookPayment;
 import dev.workhorse.docs.javadoc.Invoicing.SendInvoice;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.JobSummary;
 import dev.workhorse.operations.Jobs;
-import dev.workhorse.operations.Page;
+import dev.workhorse.operations.SearchHit;
 import dev.workhorse.test.AutoConfigureWorkhorse;
 import dev.workhorse.test.JobTester;
 import dev.workhorse.testsupport.Kind;
@@ -152,21 +152,14 @@ class InvoicingIntegrationTests {
 	}
 
 	@Test
-	void listIsFollowedPastAnEmptyPage(@Autowired Jobs jobs) {
+	void streamContinuesPastAnEmptyPage(@Autowired Jobs jobs) {
 		UUID old = this.queue.enqueue("invoice.settle", 1);
 		EnqueueRequest other = new EnqueueRequest("invoice.capture", 2, EnqueueOptions.defaults());
 		for (int i = 0; i < 10; i++) {
 			this.queue.enqueueAll(Collections.nCopies(1000, other));
 		}
 		JobFilter filter = JobFilter.all().ofType("invoice.settle");
-		List<JobSummary> found = new ArrayList<>();
-		String cursor = null;
-		do {
-			Page<JobSummary> page = jobs.list(filter, cursor, 100);
-			found.addAll(page.items());
-			cursor = page.next();
-		}
-		while (cursor != null);
+		List<SearchHit> found = jobs.stream(JobSearch.of(filter)).toList();
 		assertThat(found).extracting(JobSummary::id).containsExactly(old);
 		assertThat(jobs.list(filter, null, 100).items()).isEmpty();
 	}

@@ -4,6 +4,8 @@
 -- passes the rows that matched the erasure's criteria, as job ids (:origin_ids) and the hashes of their tags (:marks).
 -- Returns the ids of the descendants, except those that the erasure :id already covers. For an event, it returns the
 -- jobs that were created for the event, if there are any.
+-- The hash of a concurrency key ignores case. So an erasure by :concurrency_key leaves out a descendant whose own key
+-- differs from it only in case, because that is another customer's.
 -- Locks: none.
 -- Indexes: job_origin_pk, bulk_action_job_pk and those of find-family.sql.
 with recursive
@@ -20,5 +22,15 @@ left join lateral (
   \ir ../../removal/jobs-of-event.part.sql
   offset 0
 ) as made on true
+where cast(:concurrency_key as text) is null or (
+  select true
+  from (
+    select concurrency_key from workhorse.job where id = coalesce(made.id, given.id)
+    union all
+    select concurrency_key from workhorse.event where id = given.id
+  ) as own
+  where own.concurrency_key <> :concurrency_key and lower(own.concurrency_key) = lower(:concurrency_key)
+  limit 1
+) is null
 except
 select family.id from family
