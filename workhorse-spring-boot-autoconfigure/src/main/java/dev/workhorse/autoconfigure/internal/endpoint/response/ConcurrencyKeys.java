@@ -3,6 +3,7 @@ package dev.workhorse.autoconfigure.internal.endpoint.response;
 import java.util.UUID;
 
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.autoconfigure.internal.endpoint.route.ValueMasker;
 import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.operations.start.Inheritance;
 import dev.workhorse.runtime.Workhorse;
@@ -18,6 +19,14 @@ public final class ConcurrencyKeys {
 
 	public ConcurrencyKeys(Workhorse workhorse) {
 		this.workhorse = workhorse;
+	}
+
+	/**
+	 * Whether the caller sees this key as it is, and so may search by it. The page cannot
+	 * tell, because the application chooses the mask.
+	 */
+	public static boolean isVisible(@Nullable String key, ValueMasker masker) {
+		return key != null && masker.isUnmasked("concurrencyKey", key);
 	}
 
 	/**

@@ -37,6 +37,9 @@ public final class Parameters {
 	/** Selects by job type. */
 	public static final Parameter<String> TYPE = Parameter.text("type").asFilter();
 
+	/** Selects by the whole concurrency key. */
+	public static final Parameter<String> CONCURRENCY_KEY = Parameter.text("concurrencyKey").asFilter();
+
 	/** Names a concurrency key by the id of one of its jobs, since keys may be masked. */
 	public static final Parameter<UUID> KEY_OF = Parameter.of("keyOf", UUID.class).asFilter();
 

@@ -105,10 +105,7 @@ final class ReactiveBodyFilter implements WebFilter {
 			public MultiValueMap<String, String> getQueryParams() {
 				MultiValueMap<String, String> parameters = new LinkedMultiValueMap<>();
 				parameters.addAll(super.getQueryParams());
-				String text = getHeaders().getFirst(RequestBodyValidator.SEARCH_HEADER);
-				if (text != null) {
-					parameters.add("q", RequestBodyValidator.decodeSearchHeader(text));
-				}
+				SearchHeaders.asParameters(getHeaders()::getFirst).forEach(parameters::add);
 				return parameters;
 			}
 
