@@ -101,6 +101,8 @@ class CulpritsPageIntegrationTests {
 		this.browser.awaitText("More slots would only go");
 		view("26 jobs found.");
 		assertThat(this.browser.run("location.href").asText()).doesNotContain("globex");
+		page.open("overview").click("globex");
+		assertThat(this.browser.awaitText("30 jobs found.")).contains("concurrency key globex", "Erase data…");
 
 		this.issues.read("late", NextStep.TAKE_TURNS, 2);
 		takeStep("Let keys take turns…");

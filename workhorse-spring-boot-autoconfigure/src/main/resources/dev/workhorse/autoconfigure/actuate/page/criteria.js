@@ -2,6 +2,7 @@
 
 import { html, useEffect, useState } from './preact.js';
 import { get } from './api.js';
+import { ConcurrencyKey } from './concurrency-key.js';
 import { many, time } from './format.js';
 import { link } from './route.js';
 
@@ -37,6 +38,9 @@ function KeyOf({ jobId }) {
 export function Criterion({ name, value }) {
   if (name === 'ids') {
     return html`<b>${many(value.split(',').length, 'selected job')}</b>`;
+  }
+  if (name === 'concurrencyKey') {
+    return html`concurrency key <b><${ConcurrencyKey} value=${value} /></b>`;
   }
   if (name === 'keyOf') {
     return html`<${KeyOf} key=${value} jobId=${value} />`;

@@ -2,9 +2,10 @@
 
 import { html } from './preact.js';
 import { get, post } from './api.js';
+import { KeyLink } from './concurrency-key.js';
 import { many, number } from './format.js';
 import { PauseKey } from './pause-key.js';
-import { ConcurrencyKey, PauseTypeInQueue } from './pause-part.js';
+import { PauseTypeInQueue } from './pause-part.js';
 import { Act } from './question.js';
 
 /**
@@ -57,11 +58,11 @@ export function culpritFacts(issue, nodes) {
     return nodeFacts({ ...issue, culprit }, nodes);
   }
   return culprit && html`The ${culprit.kind} <b>${
-    culprit.kind === 'key' ? html`<${ConcurrencyKey} value=${culprit.name} />` : culprit.name}</b> ${SHARES[culprit.measure](culprit)}`;
+    culprit.kind === 'key' ? html`<${KeyLink} value=${culprit.name} jobId=${culprit.jobId} />` : culprit.name}</b> ${SHARES[culprit.measure](culprit)}`;
 }
 
 /**
- * The criteria that select a culprit's jobs. A key may be masked, and must stay out of the address, so a job names it.
+ * The criteria that select a culprit's jobs. A key may be masked, so a job names it.
  * @param {Culprit} [culprit]
  */
 export const jobsOf = (culprit) => culprit && (culprit.kind === 'key' ? { keyOf: culprit.jobId } : { [culprit.kind]: culprit.name });

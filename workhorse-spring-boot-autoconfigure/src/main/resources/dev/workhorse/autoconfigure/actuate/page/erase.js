@@ -27,7 +27,7 @@ const REMOVE = 'remove/';
  * Whether a filter can select one person's jobs. The page does not offer to erase a whole queue.
  * @param {Criteria} filter
  */
-export const mayErase = ({ q, tag, ids, onlyInErrors, keyOf }) => Boolean(q || tag || ids) && !onlyInErrors && !keyOf;
+export const mayErase = ({ q, concurrencyKey, tag, ids, onlyInErrors, keyOf }) => Boolean(q || concurrencyKey || tag || ids) && !onlyInErrors && !keyOf;
 
 /** @param {{ count: ErasureCount, q?: string }} props */
 function Examples({ count: { examples, total, store }, q }) {
@@ -81,18 +81,28 @@ export function ErasureDetails({ count, criteria: { q } }) {
 export const HiddenPayloads = () => html`<p class="warning">Payloads are hidden from you, so jobs that have the text only there are not erased.</p>`;
 
 /**
- * Shows the notes that apply to every erasure, and keeps the text out of the form's reason.
+ * A key may be as short as 7, which must not rule out the ticket 4711.
+ * @param {string} text
+ */
+const asWholeWords = (text) => ` ${text.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, ' ').trim()} `;
+
+/** @type {(reason: string, criteria: Criteria) => boolean} */
+const repeatsSearch = (reason, { q, concurrencyKey }) => Boolean((q && reason.toLowerCase().includes(q.trim().toLowerCase()))
+  || (concurrencyKey && asWholeWords(reason).includes(asWholeWords(concurrencyKey))));
+
+/**
+ * Shows the notes that apply to every erasure, and keeps the text and the key out of the form's reason.
  * @param {{ criteria: Criteria }} props
  */
-export function ErasureNotes({ criteria: { q } }) {
+export function ErasureNotes({ criteria: { q, concurrencyKey } }) {
   const hint = useRef();
   useLayoutEffect(() => {
     const { reason } = hint.current.closest('form').elements;
-    const check = () => reason.setCustomValidity(q && reason.value.toLowerCase().includes(q.trim().toLowerCase())
+    const check = () => reason.setCustomValidity(repeatsSearch(reason.value, { q, concurrencyKey })
       ? 'The reason is kept, so leave out the text that you searched for.' : '');
     reason.addEventListener('input', check);
     return () => reason.removeEventListener('input', check);
-  }, [q]);
+  }, [q, concurrencyKey]);
   return html`
     <p class="hint" ref=${hint}>
       Data that a handler copied into another job, such as a parent’s log or result, stays there. Backups and your application’s logs keep theirs, too.

@@ -1,14 +1,15 @@
 // Describes the reasons why a job is blocked, which the endpoint calls holds. Every view uses these texts.
 
 import { html } from './preact.js';
+import { ConcurrencyKey, KeyLink } from './concurrency-key.js';
 import { many, number } from './format.js';
 import { JobLink, Time } from './parts.js';
-import { ConcurrencyKey } from './pause-part.js';
 import { link } from './route.js';
 
 /**
  * @typedef {{ kind: string, queue: string, name?: string, filter?: object | string, concurrencyKey?: string, limit: number,
- *   jobId?: string, until?: string, count: number, capped: boolean, total: number, group: boolean }} Hold
+ *   jobId?: string, until?: string, count: number, capped: boolean, total: number, group: boolean, blockedId?: string }} Hold
+ *   The page adds `blockedId`, the job that waits.
  */
 
 /** @param {Hold} hold */
@@ -19,7 +20,7 @@ const conditions = ({ filter }) => filter && html` with <code>${typeof filter ==
   : Object.entries(filter).map(([pointer, value]) => `${pointer} = ${JSON.stringify(value)}`).join(', ')}</code>`;
 
 /** @param {Hold} hold */
-const key = ({ concurrencyKey }) => html`key <${ConcurrencyKey} value=${concurrencyKey ?? ''} />`;
+const key = ({ concurrencyKey, blockedId }) => html`key <${blockedId ? KeyLink : ConcurrencyKey} value=${concurrencyKey ?? ''} jobId=${blockedId} />`;
 
 /** @param {Hold} hold */
 const rate = ({ kind, limit, until }) => html`has used its <code>${kind}</code> of ${many(limit, 'start')} until <${Time} at=${until} />`;
@@ -66,15 +67,15 @@ const sentence = (hold) => SENTENCES[hold.kind]?.(hold, html`<a href=${link('que
 
 /**
  * The reasons as running text, for a row or a node of a picture.
- * @param {{ holds?: Hold[] }} props
+ * @param {{ id?: string, holds?: Hold[] }} props
  */
-export const Why = ({ holds = [] }) => holds.map((hold, index) => html`${index > 0 && ' '}${sentence(hold)}`);
+export const Why = ({ id, holds = [] }) => holds.map((hold, index) => html`${index > 0 && ' '}${sentence({ ...hold, blockedId: id })}`);
 
 /**
  * The reasons as a list, for the page of a job.
- * @param {{ holds: Hold[] }} props
+ * @param {{ id: string, holds: Hold[] }} props
  */
-export const Holds = ({ holds }) => holds.length > 0 && html`
+export const Holds = ({ id, holds }) => holds.length > 0 && html`
   <ul class="concerns" aria-label="Why the job is waiting">
-    ${holds.map((hold) => html`<li><div><p>${sentence(hold)}</p></div></li>`)}
+    ${holds.map((hold) => html`<li><div><p>${sentence({ ...hold, blockedId: id })}</p></div></li>`)}
   </ul>`;

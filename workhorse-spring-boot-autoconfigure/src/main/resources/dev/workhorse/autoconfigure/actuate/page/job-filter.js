@@ -22,16 +22,22 @@ function go(address) {
 }
 
 /**
+ * A concurrency key without its spaces could be another customer's.
+ * @type {(name: string, value: string) => string}
+ */
+const tidied = (name, value) => (name === 'concurrencyKey' && value.trim() ? value : value.trim());
+
+/**
  * Reads the fields. A time that was not edited is left out, because its field has dropped the seconds.
- * So is other unedited text, because trimming a name would select other jobs.
+ * So is other unedited text, because trimming a name, or the field's loss of line breaks, would select other jobs.
  * @param {HTMLFormElement} form
  * @param {Criteria} filter
  */
 function entered(form, filter) {
   const fields = /** @type {HTMLInputElement[]} */ ([...form.querySelectorAll('[name]')]);
   return Object.fromEntries(fields
-    .filter(({ name, type, value, defaultValue }) => value !== (type === 'datetime-local' ? defaultValue : filter[name]))
-    .map(({ name, type, value }) => [name, type === 'datetime-local' && value ? new Date(value).toISOString() : value.trim()]));
+    .filter(({ name, type, value, defaultValue }) => value !== (type === 'datetime-local' ? defaultValue : filter[name]?.replace(/[\r\n]/g, '')))
+    .map(({ name, type, value }) => [name, type === 'datetime-local' && value ? new Date(value).toISOString() : tidied(name, value)]));
 }
 
 /**
@@ -117,6 +123,7 @@ export function JobFilter({ filter }) {
         <div class="filter">
           ${Object.entries(SUGGESTED).map(([name, label]) => html`
             <${SuggestingField} name=${name} label=${label} kinds=${[name]} value=${filter[name]} version=${version} choose=${choose(name)} />`)}
+          <${Field} name="concurrencyKey" label="Concurrency key" filter=${filter} />
           <${Field} name="errorType" label="Error" filter=${filter} />
           <${NodeField} filter=${filter} />
           <${Field} name="recurringJob" label="Recurring job" filter=${filter} />

@@ -2,6 +2,7 @@
 
 import { html } from './preact.js';
 import { get, post } from './api.js';
+import { KeyLink } from './concurrency-key.js';
 import { duration, many, since } from './format.js';
 import { link } from './route.js';
 import { Act, HowToAct } from './question.js';
@@ -21,7 +22,7 @@ import { withLingering } from './lingering.js';
 import { Links, WorkflowLink, withLinks } from './links.js';
 import { Copy } from './new-job.js';
 import { PauseKey } from './pause-key.js';
-import { ConcurrencyKey, PauseType } from './pause-part.js';
+import { PauseType } from './pause-part.js';
 import { PausedParts, loadPauses } from './pauses.js';
 import { Dismiss, RunAgain, StartOver } from './recover.js';
 import { SignalWait, UnreadSignals, withSignalWait } from './signals.js';
@@ -45,7 +46,7 @@ export const View = ({ data: job }) => html`
   <${SignalWait} wait=${job.signalWait} />
   <${UnreadSignals} job=${job} />
   <${ReportedProgress} value=${job.progress} />
-  <${Holds} holds=${job.holds.filter((hold) => !hasOwnSection(hold, job))} />
+  <${Holds} id=${job.id} holds=${job.holds.filter((hold) => !hasOwnSection(hold, job))} />
   <${Actions} job=${job} />
   <${PausedParts} pauses=${job.pauses} />
   <${JobLog} key=${job.id} log=${job.log} failure=${job.failedAttempts.at(-1)} />
@@ -167,7 +168,7 @@ function Facts({ job }) {
     queue: html`<a href=${link('queue', job.queue)}>${job.queue}</a>`,
     tags: job.tags.length > 0 && html`<${Tags} tags=${job.tags} />`,
     key: job.key && !isFreedByItsEnd(job) && html`<${Key} ...${job.key} />`,
-    'concurrency key': job.concurrencyKey && html`<${ConcurrencyKey} value=${job.concurrencyKey} /> <${PauseKey} job=${job} />`,
+    'concurrency key': job.concurrencyKey && html`<${KeyLink} value=${job.concurrencyKey} jobId=${job.id} /> <${PauseKey} job=${job} />`,
     attempts: `${job.attempt} of ${job.maxAttempts}`,
     postponed: job.postponements > 0 && many(job.postponements, 'time'),
     node: job.node,

@@ -2,9 +2,10 @@
 
 import { html, useEffect, useState } from './preact.js';
 import { get } from './api.js';
+import { ConcurrencyKey } from './concurrency-key.js';
 import { Failure } from './dialog.js';
 import { number } from './format.js';
-import { ConcurrencyKey, PauseForm, QueueNames, opener } from './pause-part.js';
+import { PauseForm, QueueNames, opener } from './pause-part.js';
 
 /**
  * @typedef {{ items: { queue: string, typesWithoutKey: string[] }[], capped?: boolean, error?: Error }} KeyQueues

@@ -2,17 +2,17 @@
 
 import { html } from './preact.js';
 import { get } from './api.js';
+import { ConcurrencyKey, KeyLink } from './concurrency-key.js';
 import { count, many, number } from './format.js';
 import { groupBy } from './group.js';
 import { Field, Filter, Next, Table, Time } from './parts.js';
-import { ConcurrencyKey } from './pause-part.js';
 import { HowToAct } from './question.js';
 import { Resume, whoAndWhy } from './resume-part.js';
 import { link } from './route.js';
 
 /**
  * @typedef {{ id: string, queue: string, type?: string, concurrencyKey?: string, source: string, pausedAt: string, by: string,
- *   reason: string, until?: string, waitingJobs: number, capped: boolean, page?: { part: string } }} PartPause
+ *   reason: string, until?: string, waitingJobs: number, capped: boolean, page?: { part: string, keyVisible?: boolean } }} PartPause
  * @typedef {PartPause & { key: string, what: unknown, button: unknown }} Row
  * @typedef {{ items: PartPause[], total: number, next?: string, byQueue: { queue: string, types: number, keys: number }[] }} Pauses
  * @typedef {Record<string, string | undefined>} Criteria
@@ -28,9 +28,9 @@ const EXCERPT = 10;
 export const loadPauses = async (filter) => ({ ...await get('part-pauses', filter), filter });
 
 /** @param {PartPause} pause */
-const Part = ({ type, concurrencyKey }) => html`
+const Part = ({ type, concurrencyKey, page }) => html`
   ${type && html`<a href=${link('jobs', null, { type })}>${type}</a>`}${concurrencyKey != null
-    && html`${type ? ' with the key ' : 'the key '}<${ConcurrencyKey} value=${concurrencyKey} />`}`;
+    && html`${type ? ' with the key ' : 'the key '}<${page?.keyVisible ? KeyLink : ConcurrencyKey} value=${concurrencyKey} />`}`;
 
 /** Masked keys look alike, so the endpoint says which pauses have the same type and key. @param {PartPause} pause */
 const partOf = ({ id, page }) => page?.part ?? id;

@@ -1,10 +1,11 @@
 // The job types and concurrency keys that have most of a queue's ready and running jobs.
 
 import { html, useState } from './preact.js';
+import { ConcurrencyKey } from './concurrency-key.js';
 import { many, number } from './format.js';
 import { Table } from './parts.js';
 import { PauseKey } from './pause-key.js';
-import { ConcurrencyKey, PauseTypeInQueue } from './pause-part.js';
+import { PauseTypeInQueue } from './pause-part.js';
 import { PausedParts } from './pauses.js';
 import { link } from './route.js';
 

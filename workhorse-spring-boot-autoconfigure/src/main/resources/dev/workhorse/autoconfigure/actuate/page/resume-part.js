@@ -2,8 +2,8 @@
 
 import { html } from './preact.js';
 import { get, post } from './api.js';
+import { ConcurrencyKey } from './concurrency-key.js';
 import { failureText } from './dialog.js';
-import { ConcurrencyKey } from './pause-part.js';
 import { Act, act, announce, mayAct } from './question.js';
 import { refresh } from './refresh.js';
 

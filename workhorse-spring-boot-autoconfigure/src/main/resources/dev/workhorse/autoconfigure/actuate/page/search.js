@@ -35,6 +35,15 @@ const JOB_ID = /^0[0-9a-f]{7}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 /** @param {string} [text] May be a key, which must not reach an access log. */
 const asHeader = (text) => (text ? { 'Workhorse-Search': encodeURIComponent(text) } : {});
 
+/**
+ * Sends the text and the concurrency key as headers. With `page.keyInHeader`, a node that misses the key refuses, instead of listing all jobs.
+ * @param {string} path
+ * @param {Criteria} criteria
+ * @param {object} [paging]
+ */
+const ask = (path, { q, concurrencyKey, ...filter }, paging) => get(path, { ...filter, ...paging, 'page.keyInHeader': Boolean(concurrencyKey) },
+  { ...asHeader(q), ...(concurrencyKey && { 'Workhorse-Concurrency-Key': encodeURIComponent(concurrencyKey) }) });
+
 /** @param {string} id A job id or a cursor, which begins with the time of acceptance in milliseconds. */
 export const timeOf = (id) => parseInt(id.slice(0, 13).replace('-', ''), 16);
 
@@ -61,7 +70,7 @@ export async function findById(text) {
 export const findAmong = async (ids, text, store) => (await get('search', { ids: ids.join(','), store }, asHeader(text))).items;
 
 /** @param {Criteria} criteria */
-export const countByState = ({ q, ...filter }) => get('search-counts', filter, asHeader(q));
+export const countByState = (criteria) => ask('search-counts', criteria);
 
 /**
  * How many jobs some rows stand for.
@@ -104,14 +113,14 @@ const freeRows = (rows) => PAGE_SIZE - rows.filter(({ foldedRuns }) => !foldedRu
 const isFull = (rows, scanned) => freeRows(rows) <= 0 || rows.length >= MAX_ROWS || (scanned >= MAX_LIVE_SCAN && countJobs(rows) >= PAGE_SIZE);
 
 /**
- * @param {Criteria} criteria
+ * @param {Criteria} filter
  * @param {Search} before
  * @returns {Promise<Search>}
  */
-async function step({ q, ...filter }, before) {
+async function step(filter, before) {
   try {
     const fold = !filter.recurringJob && !filter.ids;
-    const found = await get('search', { ...filter, fold, after: before.next ?? filter.after, size: freeRows(before.items) }, asHeader(q));
+    const found = await ask('search', filter, { fold, after: before.next ?? filter.after, size: freeRows(before.items) });
     const items = append(before.items, found.items, Boolean(filter.oldestFirst));
     const scanned = before.scanned + found.scanned;
     return { ...found, items, scanned, status: found.next && !isFull(items, scanned) ? 'searching' : 'done' };
