@@ -33,12 +33,12 @@ class Shipments {
 	 */
 	@Transactional
 	UUID ship(Customer customer, String orderId, List<String> parcels) {
-		EnqueueOptions.Schedulable tagged = EnqueueOptions.defaults().tags(customer.tag());
-		UUID picked = this.queue.enqueue("shipment.pick", orderId, tagged);
+		EnqueueOptions.Schedulable hers = EnqueueOptions.defaults().concurrencyKey(customer.id()).tags(customer.tag());
+		UUID picked = this.queue.enqueue("shipment.pick", orderId, hers);
 		List<UUID> labels = parcels.stream()
-			.map((parcel) -> this.queue.enqueue("shipment.label", parcel, tagged.after(picked)))
+			.map((parcel) -> this.queue.enqueue("shipment.label", parcel, hers.after(picked)))
 			.toList();
-		return this.queue.enqueue("shipment.book", orderId, tagged.after(labels));
+		return this.queue.enqueue("shipment.book", orderId, hers.after(labels));
 	}
 
 	@JobHandler("shipment.pick")

@@ -8,12 +8,14 @@ import java.util.stream.Stream;
 import dev.workhorse.Queue;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.JobSummary;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.PartPause;
 import dev.workhorse.operations.QueuePart;
 import dev.workhorse.operations.QueuePause;
+import dev.workhorse.operations.SearchHit;
 import dev.workhorse.test.JobTester;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.workflow.Workflows;
@@ -176,9 +178,9 @@ class OnCallIntegrationTests {
 	}
 
 	@Test
-	void tagFindsAllJobsOfACustomer() {
+	void keyFindsAllJobsOfACustomer() {
 		Stream.of("outage", "approval", "workflow").forEach(this::stage);
-		assertThat(find(JobFilter.all().tagged("customer:grace"))).extracting(JobSummary::type)
+		assertThat(this.jobs.stream(JobSearch.all().withConcurrencyKey("grace"))).extracting(JobSummary::type)
 			.containsExactlyInAnyOrder("newsletter.send", "refund.decide", "shipment.pick", "shipment.label",
 					"shipment.label", "shipment.label", "shipment.book");
 	}
@@ -193,8 +195,8 @@ class OnCallIntegrationTests {
 		return find(JobFilter.all().ofType(type)).stream().map(JobSummary::state).toList();
 	}
 
-	private List<JobSummary> find(JobFilter filter) {
-		return this.jobs.list(filter, null, 100).items();
+	private List<SearchHit> find(JobFilter filter) {
+		return this.jobs.stream(JobSearch.of(filter)).toList();
 	}
 
 }

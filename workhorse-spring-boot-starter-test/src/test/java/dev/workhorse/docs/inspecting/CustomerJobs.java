@@ -1,6 +1,5 @@
 package dev.workhorse.docs.inspecting;
 
-import java.util.ArrayList;
 import java.util.List;
 
 import dev.workhorse.operations.Audit;
@@ -9,9 +8,8 @@ import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.operations.JobSummary;
 import dev.workhorse.operations.Jobs;
-import dev.workhorse.operations.Page;
+import dev.workhorse.operations.SearchHit;
 
 import org.springframework.stereotype.Service;
 
@@ -25,23 +23,15 @@ class CustomerJobs {
 		this.jobs = jobs;
 	}
 
-	List<JobSummary> scheduledFor(long customerId) {
-		JobFilter filter = JobFilter.all().tagged("customer:" + customerId).in(JobState.SCHEDULED);
-		List<JobSummary> found = new ArrayList<>();
-		String cursor = null;
-		do {
-			Page<JobSummary> page = this.jobs.list(filter, cursor, 100);
-			found.addAll(page.items());
-			cursor = page.next();
-		}
-		while (cursor != null);
-		return found;
+	List<SearchHit> scheduledFor(String customer) {
+		JobSearch search = JobSearch.of(JobFilter.all().in(JobState.SCHEDULED)).withConcurrencyKey(customer);
+		return this.jobs.stream(search).toList();
 	}
 
 	// end::list[]
 	// tag::cancel[]
-	BulkProgress cancelAll(long customerId, Audit audit) {
-		JobSearch search = JobSearch.of(JobFilter.all().tagged("customer:" + customerId));
+	BulkProgress cancelAll(String customer, Audit audit) {
+		JobSearch search = JobSearch.all().withConcurrencyKey(customer);
 		BulkProgress prepared = this.jobs.prepareBulk(BulkAction.cancel(), search);
 		return this.jobs.completeBulk(prepared.id(), audit);
 	}

@@ -63,15 +63,16 @@ class FindingJobsIntegrationTests {
 		this.tester.advance(Duration.ofSeconds(1));
 		UUID newer = schedule();
 		this.jobs.runNow(schedule(), AUDIT);
-		assertThat(this.customerJobs.scheduledFor(7)).extracting(JobSummary::id).containsExactly(newer, older);
-		assertThat(this.customerJobs.scheduledFor(77)).isEmpty();
+		assertThat(this.customerJobs.scheduledFor("7")).extracting(JobSummary::id).containsExactly(newer, older);
+		assertThat(this.customerJobs.scheduledFor("77")).isEmpty();
 	}
 
 	@Test
 	void textAlsoFindsAWordOfATag() {
 		schedule();
-		assertThat(this.jobs.search(JobSearch.all().matching("7"), null, 100).hits()).hasSize(1);
-		assertThat(this.jobs.list(JobFilter.all().tagged("7"), null, 100).items()).isEmpty();
+		assertThat(this.jobs.stream(JobSearch.all().matching("4711"))).hasSize(1);
+		assertThat(this.jobs.stream(JobSearch.of(JobFilter.all().tagged("4711")))).isEmpty();
+		assertThat(this.jobs.stream(JobSearch.of(JobFilter.all().tagged("order:4711")))).hasSize(1);
 	}
 
 	@Test
@@ -86,28 +87,27 @@ class FindingJobsIntegrationTests {
 	void listContinuesAfterAnEmptyPage() {
 		UUID id = schedule();
 		this.tester.advance(Duration.ofSeconds(1));
-		EnqueueRequest other = new EnqueueRequest("label.print", 1, EnqueueOptions.defaults().tags("customer:7"));
+		EnqueueRequest other = new EnqueueRequest("label.print", 1, EnqueueOptions.defaults().concurrencyKey("7"));
 		for (int batch = 0; batch < 10; batch++) {
 			this.queue.enqueueAll(Collections.nCopies(1_000, other));
 		}
-		assertThat(this.jobs.list(JobFilter.all().tagged("customer:7").in(JobState.SCHEDULED), null, 100).items())
-			.isEmpty();
-		assertThat(this.customerJobs.scheduledFor(7)).extracting(JobSummary::id).containsExactly(id);
+		assertThat(this.jobs
+			.search(JobSearch.of(JobFilter.all().in(JobState.SCHEDULED)).withConcurrencyKey("7"), null, 100)
+			.hits()).isEmpty();
+		assertThat(this.customerJobs.scheduledFor("7")).extracting(JobSummary::id).containsExactly(id);
 	}
 
 	@Test
 	void jobIsFoundByAValueOfItsPayload() {
-		UUID id = schedule();
-		assertThat(this.jobs.search(JobSearch.all().matching("4711").inPayloads(), null, 100).hits())
-			.extracting(JobSummary::id)
+		UUID id = this.queue.enqueue("label.print", 4711);
+		assertThat(this.jobs.stream(JobSearch.all().matching("4711").inPayloads())).extracting(JobSummary::id)
 			.containsExactly(id);
 	}
 
 	@Test
 	void jobIsFoundByItsKey() {
 		UUID id = this.queue.enqueue("label.print", 1, EnqueueOptions.idempotencyKey("order-4711"));
-		assertThat(this.jobs.search(JobSearch.all().matching("order-4711"), null, 100).hits())
-			.extracting(JobSummary::id)
+		assertThat(this.jobs.stream(JobSearch.all().matching("order-4711"))).extracting(JobSummary::id)
 			.containsExactly(id);
 	}
 
@@ -135,15 +135,15 @@ class FindingJobsIntegrationTests {
 	void bulkActionCancelsOnlyTheJobsOfTheCustomer() {
 		schedule();
 		schedule();
-		UUID other = this.queue.enqueue("label.print", 1, EnqueueOptions.defaults().tags("customer:77"));
-		assertThat(this.customerJobs.cancelAll(7, AUDIT).applied()).isEqualTo(2);
-		assertThat(this.customerJobs.scheduledFor(7)).isEmpty();
+		UUID other = this.queue.enqueue("label.print", 1, EnqueueOptions.defaults().concurrencyKey("77"));
+		assertThat(this.customerJobs.cancelAll("7", AUDIT).applied()).isEqualTo(2);
+		assertThat(this.customerJobs.scheduledFor("7")).isEmpty();
 		assertThat(this.jobs.find(other).orElseThrow().state()).isEqualTo(JobState.READY);
 	}
 
 	@Test
 	void preparedActionSkipsEndedJobsAndMissesLaterOnes() {
-		UUID moved = schedule();
+		UUID moved = this.queue.enqueue("label.print", 1, EnqueueOptions.defaults().delay(Duration.ofDays(1)));
 		UUID ended = schedule();
 		Instant time = this.tester.now().plusSeconds(60).truncatedTo(ChronoUnit.SECONDS);
 		BulkProgress prepared = this.jobs.prepareBulk(BulkAction.rescheduleTo(time), JobSearch.all());
@@ -158,14 +158,14 @@ class FindingJobsIntegrationTests {
 
 	@Test
 	void waitingJobsAreCancelledAndDeadLettersRetried() {
-		EnqueueOptions tagged = EnqueueOptions.defaults().tags("customer:7");
-		UUID failed = this.queue.enqueue("label.print", 1, tagged.maxAttempts(1));
-		UUID asleep = this.queue.enqueue("label.print", 2, tagged);
+		EnqueueOptions hers = EnqueueOptions.defaults().concurrencyKey("7");
+		UUID failed = this.queue.enqueue("label.print", 1, hers.maxAttempts(1));
+		UUID asleep = this.queue.enqueue("label.print", 2, hers);
 		this.tester.ignoringFailures().advance(Duration.ofSeconds(20));
-		List<UUID> ids = List.of(failed, asleep, schedule(), this.queue.enqueue("label.print", 3, tagged));
+		List<UUID> ids = List.of(failed, asleep, schedule(), this.queue.enqueue("label.print", 3, hers));
 		assertThat(ids).map(this::state)
 			.containsExactly(JobState.FAILED, JobState.WAITING, JobState.SCHEDULED, JobState.READY);
-		JobSearch search = JobSearch.of(JobFilter.all().tagged("customer:7"));
+		JobSearch search = JobSearch.all().withConcurrencyKey("7");
 		this.jobs.completeBulk(this.jobs.prepareBulk(BulkAction.cancel(), search.waitingToRun()).id(), AUDIT);
 		this.jobs.completeBulk(this.jobs.prepareBulk(BulkAction.retry(), search).id(), AUDIT);
 		assertThat(ids).map(this::state)
@@ -178,8 +178,8 @@ class FindingJobsIntegrationTests {
 
 	private UUID schedule() {
 		// tag::enqueue[]
-		EnqueueOptions options = EnqueueOptions.defaults().tags("customer:7").delay(Duration.ofDays(1));
-		UUID id = this.queue.enqueue("label.print", 4711, options);
+		EnqueueOptions.Schedulable options = EnqueueOptions.defaults().concurrencyKey("7").tags("order:4711");
+		UUID id = this.queue.enqueue("label.print", 4711, options.delay(Duration.ofDays(1)));
 		// end::enqueue[]
 		return id;
 	}
