@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.DoubleFunction;
 
 /**
  * The values that one thing had in the rounds of a run, in their order.
@@ -23,6 +24,10 @@ final class Figures {
 		List<Double> sorted = this.values.stream().sorted().toList();
 		int middle = sorted.size() / 2;
 		return (sorted.size() % 2 == 1) ? sorted.get(middle) : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
+	}
+
+	double lowest() {
+		return percentile(this.values, 0);
 	}
 
 	static double percentile(Collection<Double> values, double share) {
@@ -53,8 +58,19 @@ final class Figures {
 	 * The median of numbers, and the lowest and the highest.
 	 */
 	String spread() {
-		return "%s (%s–%s)".formatted(number(median()), number(percentile(this.values, 0)),
-				number(percentile(this.values, 1)));
+		return spread(Figures::number);
+	}
+
+	String spread(DoubleFunction<String> format) {
+		return "%s (%s–%s)".formatted(format.apply(median()), format.apply(percentile(this.values, 0)),
+				format.apply(percentile(this.values, 1)));
+	}
+
+	/**
+	 * Format a number, with a decimal place if it is below 100.
+	 */
+	static String precise(double value) {
+		return (value < 100) ? String.format(Locale.ROOT, "%.1f", value) : number(value);
 	}
 
 	static String number(double value) {

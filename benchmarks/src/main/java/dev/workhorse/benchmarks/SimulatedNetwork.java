@@ -7,7 +7,6 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Locale;
-import java.util.function.DoubleSupplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +25,8 @@ final class SimulatedNetwork implements AutoCloseable {
 
 	private static final int SAMPLES = 41;
 
-	private static final int CORRECTIONS = 3;
+	/** How long a calibration takes samples for. */
+	private static final int CALIBRATION_MILLIS = 1_500;
 
 	private final String serverUrl;
 
@@ -45,23 +45,22 @@ final class SimulatedNetwork implements AutoCloseable {
 		this.toClients = new DelayingProxy(port);
 		this.toStandby = new DelayingProxy(port);
 		this.standby = (wanted.commit() > 0) ? new SimulatedStandby(through(this.toStandby, serverUrl), server) : null;
-		calibrate(this.toClients, wanted.roundTrip(), this::measureRoundTrip);
-		calibrate(this.toStandby, wanted.commit(), this::measureCommit);
+		calibrate(this.toClients, wanted.roundTrip(), route(serverUrl), READ);
+		calibrate(this.toStandby, wanted.commit(), serverUrl, WRITE);
 	}
 
 	/**
-	 * Shorten a proxy's delay by the time that its threads and the disk take anyway.
+	 * Shorten a proxy's delay by the time that its threads and the disk take anyway. Only
+	 * the fastest sample counts, since a busy moment would otherwise leave the whole run
+	 * too close.
 	 */
-	private static void calibrate(DelayingProxy proxy, double wanted, DoubleSupplier measurement) {
+	private static void calibrate(DelayingProxy proxy, double wanted, String url, String sql) {
 		if (wanted == 0) {
 			return;
 		}
-		double delay = wanted;
-		proxy.delayBy(delay);
-		for (int i = 0; i < CORRECTIONS; i++) {
-			delay = Math.max(0, delay + wanted - measurement.getAsDouble());
-			proxy.delayBy(delay);
-		}
+		proxy.delayBy(wanted);
+		double overhead = millis(url, sql, (int) (CALIBRATION_MILLIS / Math.max(2, wanted))).lowest() - wanted;
+		proxy.delayBy(wanted - Math.min(wanted, Math.max(0, overhead)));
 	}
 
 	/**
@@ -99,15 +98,19 @@ final class SimulatedNetwork implements AutoCloseable {
 	}
 
 	private static double medianMillis(String url, String sql) {
+		return millis(url, sql, SAMPLES).median();
+	}
+
+	private static Figures millis(String url, String sql, int samples) {
 		try (Connection connection = DriverManager.getConnection(url);
 				PreparedStatement statement = connection.prepareStatement(sql)) {
 			Figures millis = new Figures();
-			for (int i = 0; i < SAMPLES; i++) {
+			for (int i = 0; i < samples; i++) {
 				long start = System.nanoTime();
 				statement.execute();
 				millis.add((System.nanoTime() - start) / 1e6);
 			}
-			return millis.median();
+			return millis;
 		}
 		catch (SQLException ex) {
 			throw new IllegalStateException("Could not measure the distance", ex);
