@@ -1,5 +1,7 @@
 package dev.workhorse.benchmarks;
 
+import java.util.function.LongConsumer;
+
 import javax.sql.DataSource;
 
 import dev.dbos.transact.DBOS;
@@ -64,7 +66,10 @@ final class DbosNode implements FleetNode {
 
 	static FleetNode worker(DataSource pool, SteadyFlow flow) {
 		DBOS dbos = create(pool);
-		dbos.registerProxy(Job.class, new DurableJob(flow));
+		dbos.registerProxy(Job.class, new DurableJob((number) -> {
+			flow.handle(number);
+			flow.countEnd();
+		}));
 		dbos.launch();
 		return new DbosNode(pool, dbos);
 	}
@@ -73,7 +78,7 @@ final class DbosNode implements FleetNode {
 	 * Queues do not use notifications. A listening connection would go back to the pool,
 	 * and be woken by the notifications of Workhorse.
 	 */
-	private static DBOS create(DataSource pool) {
+	static DBOS create(DataSource pool) {
 		return new DBOS(
 				DBOSConfig.defaults("benchmark").withDataSource(pool).withAppVersion("1").withUseListenNotify(false));
 	}
@@ -96,20 +101,27 @@ final class DbosNode implements FleetNode {
 	 */
 	@Override
 	public void enqueueInTransaction(String key, Payload payload) {
-		this.orders.place(payload.number(), () -> this.jdbc.queryForObject(ENQUEUE, String.class, WORKFLOW,
-				DurableJob.class.getName(), QUEUE, key, payload.number(), payload.text()));
+		this.orders.place(payload.number(), () -> enqueueBySql(this.jdbc, QUEUE, key, payload));
+	}
+
+	static void enqueueBySql(JdbcTemplate jdbc, String queue, @Nullable String key, Payload payload) {
+		jdbc.queryForObject(ENQUEUE, String.class, WORKFLOW, DurableJob.class.getName(), queue, key, payload.number(),
+				payload.text());
 	}
 
 	@Override
 	public void close() {
 		if (this.worker != null) {
-			// the next node would run a workflow again whose result is not yet stored
-			Polling.await("DBOS has stored all results")
-				.until(() -> this.jdbc.queryForList("select 1 from dbos.workflow_status where status = 'PENDING'")
-					.isEmpty());
-			this.worker.shutdown();
+			stop(this.worker, this.jdbc);
 		}
 		this.client.close();
+	}
+
+	static void stop(DBOS worker, JdbcTemplate jdbc) {
+		// the next node would run a workflow again whose result is not yet stored
+		Polling.await("DBOS has stored all results")
+			.until(() -> jdbc.queryForList("select 1 from dbos.workflow_status where status = 'PENDING'").isEmpty());
+		worker.shutdown();
 	}
 
 	/**
@@ -126,17 +138,16 @@ final class DbosNode implements FleetNode {
 	 */
 	public static final class DurableJob implements Job {
 
-		private final SteadyFlow flow;
+		private final LongConsumer handler;
 
-		private DurableJob(SteadyFlow flow) {
-			this.flow = flow;
+		DurableJob(LongConsumer handler) {
+			this.handler = handler;
 		}
 
 		@Override
 		@Workflow
 		public void run(long number, String text) {
-			this.flow.handle(number);
-			this.flow.countEnd();
+			this.handler.accept(number);
 		}
 
 	}

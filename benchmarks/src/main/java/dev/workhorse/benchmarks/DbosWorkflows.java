@@ -18,9 +18,13 @@ final class DbosWorkflows implements WorkflowContender {
 	private final Flows flows;
 
 	DbosWorkflows(BenchmarkDatabase database) {
-		this.dbos = new DBOS(DBOSConfig.defaults("benchmark")
+		this(new DBOS(DBOSConfig.defaults("benchmark")
 
-			.withDataSource(database.pool(Contender.WORKERS + 5)));
+			.withDataSource(database.pool(Contender.WORKERS + 5))));
+	}
+
+	DbosWorkflows(DBOS dbos) {
+		this.dbos = dbos;
 		this.flows = this.dbos.registerProxy(Flows.class, new DurableFlows());
 		this.dbos.launch();
 	}

@@ -80,11 +80,15 @@ final class JobRunrContender implements Contender {
 
 	@Override
 	public void start(LongConsumer handling, LongConsumer ending) {
+		start(WORKERS, handling, ending);
+	}
+
+	void start(int workers, LongConsumer handling, LongConsumer ending) {
 		handler = handling;
 		ended = ending;
 		BackgroundJobServerConfiguration configuration = BackgroundJobServerConfiguration
 			.usingStandardBackgroundJobServerConfiguration()
-			.andWorkerCount(WORKERS)
+			.andWorkerCount(workers)
 			.andPollInterval(POLL);
 		BackgroundJobServer started = new BackgroundJobServer(this.storage, this.mapper, new JobActivator() {
 			@Override

@@ -49,12 +49,16 @@ final class Producers {
 		Random random = new Random(4711);
 		long start = System.nanoTime();
 		for (long at = 0; at < length.toNanos(); at += (long) (random.nextExponential() * 1e9 / rate)) {
-			while (System.nanoTime() - start < at) {
-				LockSupport.parkNanos(at - (System.nanoTime() - start));
-			}
+			waitUntil(start + at);
 			threads.execute(call);
 		}
 		return threads;
+	}
+
+	static void waitUntil(long nanoTime) {
+		while (nanoTime - System.nanoTime() > 0) {
+			LockSupport.parkNanos(nanoTime - System.nanoTime());
+		}
 	}
 
 }

@@ -93,12 +93,16 @@ final class WorkhorseContender implements Contender {
 
 	@Override
 	public void enqueueAll(List<Payload> payloads) {
+		enqueueAll(this.accepting, payloads);
+	}
+
+	static void enqueueAll(Workhorse node, List<Payload> payloads) {
 		for (int first = 0; first < payloads.size(); first += BATCH) {
 			List<EnqueueRequest> requests = new ArrayList<>(BATCH);
 			for (Payload payload : payloads.subList(first, Math.min(payloads.size(), first + BATCH))) {
 				requests.add(new EnqueueRequest(TYPE, payload));
 			}
-			this.accepting.queue().enqueueAll(requests);
+			node.queue().enqueueAll(requests);
 		}
 	}
 

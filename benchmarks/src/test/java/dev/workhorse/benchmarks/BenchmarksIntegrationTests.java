@@ -43,6 +43,17 @@ class BenchmarksIntegrationTests {
 	}
 
 	@Test
+	void comparesTheSystemsAtADistance(@TempDir Path directory) throws Exception {
+		Path report = directory.resolve("performance.md");
+		Benchmarks.run(Arguments.parse("--only", "distance", "--round-trip", "0.5", "--commit", "1", "--warm-up", "0",
+				"--rounds", "1", "--millis", "30", "--scale", "0.01", "--report", report.toString()));
+		assertThat(report).content()
+			.contains("| Workhorse | db-scheduler | JobRunr | DBOS |", "with `--round-trip 0.5 --commit 1`")
+			.containsPattern("64 threads, jobs a second( \\| \\d[^|]+\\)){4}")
+			.containsPattern("a step, ms \\| \\d[^|]+\\| – \\| – \\| \\d");
+	}
+
+	@Test
 	void operatorsAndEffectsReachAllTheirJobs() throws Exception {
 		try (BenchmarkDatabase database = new BenchmarkDatabase(Distance.NONE)) {
 			DataSource pool = database.pool(4);
