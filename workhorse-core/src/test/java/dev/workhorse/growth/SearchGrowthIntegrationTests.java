@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.withinPercentage;
 
 /**
  * Tests that a step of a search by node, or oldest first, stops at its bounds.
@@ -41,8 +40,9 @@ class SearchGrowthIntegrationTests extends AbstractGrowthTests {
 				.isPositive()
 				.isLessThanOrEqualTo(small.get(i) + 1_000);
 		}
-		assertThat(blocksToTheEnd(RARE_TYPE.oldestFirst())).isPositive()
-			.isCloseTo(blocksToTheEnd(RARE_TYPE), withinPercentage(10));
+		// Either order reads only the table and its index, with no lookup for a job.
+		assertThat(blocksToTheEnd(RARE_TYPE.oldestFirst())).isBetween(1L, 1_200L);
+		assertThat(blocksToTheEnd(RARE_TYPE)).isBetween(1L, 1_200L);
 		assertThat(blocks(() -> assertThat(step(RUNNING_ON_NODE).next()).isNull())).isLessThan(100);
 	}
 
