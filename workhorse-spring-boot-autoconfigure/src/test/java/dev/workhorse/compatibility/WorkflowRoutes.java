@@ -40,6 +40,7 @@ final class WorkflowRoutes {
 		assertThat(get("signals/{share}").at("/items/1/discardMessage").isString()).isTrue();
 		assertThat(get("search?ids={dead}&oldestFirst=true").at("/items/0/errorMessage").isString()).isTrue();
 		assertThat(get("search?ids={dead}&node=absent").path("items")).isEmpty();
+		assertThat(get("search?ids={dead}&concurrencyKey=absent").path("items")).isEmpty();
 		assertThat(get("search?fold=true").path("items")).isNotEmpty();
 		assertThat(get("search-counts?type=logging").at("/all/count").asInt()).isPositive();
 		assertThat(get("search?q=bank&onlyInErrors=true").path("items")).isNotEmpty();

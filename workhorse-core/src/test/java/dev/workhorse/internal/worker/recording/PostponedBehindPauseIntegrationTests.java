@@ -33,11 +33,8 @@ class PostponedBehindPauseIntegrationTests extends AbstractStoreTests {
 
 	private static final List<String> BOTH = List.of("debit first", "credit first", "debit second", "credit second");
 
-	private static final Consumer<JobContext> NONE = (job) -> {
-	};
-
 	/** Stands for the interceptor of the manual's recipe. */
-	private volatile Consumer<JobContext> check = NONE;
+	private volatile Consumer<JobContext> check = this::admit;
 
 	PostponedBehindPauseIntegrationTests() {
 		super(database);
@@ -107,7 +104,7 @@ class PostponedBehindPauseIntegrationTests extends AbstractStoreTests {
 		debit();
 		request("second");
 		this.check = (job) -> {
-			this.check = NONE;
+			this.check = this::admit;
 			if (delayed) {
 				suspend(Duration.ofMinutes(5));
 			}
@@ -156,13 +153,16 @@ class PostponedBehindPauseIntegrationTests extends AbstractStoreTests {
 			.invoke("transfer", payload, InvokeOptions.latest("account").concurrencyKey("acme"));
 	}
 
+	private void admit(JobContext job) {
+	}
+
 	private void suspend(Duration delay) {
 		this.jobs.partPauses().pause(ACME, ADA);
 		throw RetryLaterException.withoutAttempt("The tenant is suspended", delay);
 	}
 
 	private void reinstate() {
-		this.check = NONE;
+		this.check = this::admit;
 		this.jobs.partPauses().resume(ACME, ADA);
 		runDue();
 		advanceAndRun(HOUR);
