@@ -4,6 +4,9 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Identifies a database on a running server. An id stored in the database would not do,
@@ -15,6 +18,8 @@ import java.sql.Statement;
  * @param standby whether the server is a standby
  */
 public record DatabaseId(String name, long serverStart, boolean standby) {
+
+	private static final Pattern POSTGRES_URL = Pattern.compile(":postgresql:(?://[^/]*/)?([^?]*)");
 
 	private static final String IDENTITY_QUERY = """
 			select current_database(), cast(extract(epoch from pg_postmaster_start_time()) * 1e6 as bigint),
@@ -38,6 +43,11 @@ public record DatabaseId(String name, long serverStart, boolean standby) {
 			row.next();
 			return row.getLong(1);
 		}
+	}
+
+	static Optional<String> nameInUrl(String url) {
+		Matcher parts = POSTGRES_URL.matcher(url);
+		return parts.find() ? Optional.of(parts.group(1)) : Optional.empty();
 	}
 
 }

@@ -9,7 +9,7 @@ import dev.workhorse.internal.loop.SharedThreads;
 
 /**
  * Runs queries whose answer decides something, so that it must be current. They use the
- * caller's connection, unless that leads to a replica. A call must only read, and may run
+ * caller's connection, unless that leads to a standby. A call must only read, and may run
  * on another thread.
  */
 final class PrimaryQueries implements Queries {
@@ -26,11 +26,11 @@ final class PrimaryQueries implements Queries {
 	@Override
 	public <T> T execute(Function<Session, T> call) {
 		Optional<T> answer = this.caller.execute(
-				(session) -> session.isOnReplica(this.guard) ? Optional.empty() : Optional.of(call.apply(session)));
+				(session) -> session.isOnStandby(this.guard) ? Optional.empty() : Optional.of(call.apply(session)));
 		return answer.orElseGet(() -> executeOnNewThread(call));
 	}
 
-	// A second connection on this thread could lead to the replica again, because many
+	// A second connection on this thread could lead to the standby again, because many
 	// applications route by a thread-local of their own. The call may use the reserve,
 	// because suspended transactions of the callers can hold the primary's whole pool.
 	private <T> T executeOnNewThread(Function<Session, T> call) {

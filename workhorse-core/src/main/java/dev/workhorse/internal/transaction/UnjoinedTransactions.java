@@ -2,11 +2,14 @@ package dev.workhorse.internal.transaction;
 
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 
 import dev.workhorse.internal.setup.SetupWarning;
 import dev.workhorse.internal.setup.SetupWarnings;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -22,6 +25,8 @@ public final class UnjoinedTransactions {
 	/** Marks a JPA transaction whose manager binds no connection to the thread. */
 	static final TransactionSynchronization HIDDEN_CONNECTION = new TransactionSynchronization() {
 	};
+
+	private static final Logger logger = LoggerFactory.getLogger(UnjoinedTransactions.class);
 
 	private static final String OTHER_DATA_SOURCE = "It reaches a database with the job database's name through "
 			+ "another DataSource; give its manager and its data access the DataSource of the jobs";
@@ -65,13 +70,30 @@ public final class UnjoinedTransactions {
 		if (TransactionSynchronizationManager.getSynchronizations().contains(HIDDEN_CONNECTION)) {
 			warn(HAND_BUILT_JPA);
 		}
+		Set<String> names = this.guard.storeDatabaseNames();
+		if (names.isEmpty()) {
+			// Keep each DataSource's one check until the job database is identified.
+			return;
+		}
 		Map.copyOf(TransactionSynchronizationManager.getResourceMap()).forEach((dataSource, resource) -> {
 			if (resource instanceof ConnectionHolder holder && isWritableTransaction(dataSource, holder)
 					&& this.checkedDataSources.add(dataSource)
-					&& this.guard.hasStoreDatabaseName(new BoundConnection(holder))) {
+					&& databaseName(holder).filter(names::contains).isPresent()) {
 				warn(OTHER_DATA_SOURCE);
 			}
 		});
+	}
+
+	// The host does not count, because one server can have many addresses. Sends no
+	// statement, because the connection may lead to any kind of database.
+	private static Optional<String> databaseName(ConnectionHolder holder) {
+		try {
+			return DatabaseId.nameInUrl(new BoundConnection(holder).use((other) -> other.getMetaData().getURL()));
+		}
+		catch (RuntimeException ex) {
+			logger.debug("Could not read the URL of a transaction's connection", ex);
+			return Optional.empty();
+		}
 	}
 
 	private static boolean isWritableTransaction(Object dataSource, ConnectionHolder holder) {

@@ -1,0 +1,43 @@
+package dev.workhorse.internal.transaction;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.internal.worker.Logs;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class UnjoinedTransactionsIntegrationTests {
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.create();
+
+	@AutoClose
+	private final Logs logs = new Logs();
+
+	@Test
+	void poolThatWasUsedBeforeTheJobDatabaseWasIdentifiedWarnsAfterwards() {
+		DatabaseGuard guard = new DatabaseGuard(database.dataSource(), DatabaseGuard.Mode.FIXED);
+		UnjoinedTransactions unjoined = new UnjoinedTransactions(guard);
+		database.transaction().executeWithoutResult((status) -> unjoined.onUnjoinedWrite());
+		assertThat(this.logs.containing("could not join")).isEmpty();
+		guard.identifyStoreInAdvance();
+		database.transaction().executeWithoutResult((status) -> unjoined.onUnjoinedWrite());
+		assertThat(this.logs.containing("could not join")).hasSize(1);
+	}
+
+	@Test
+	void jobDatabaseIsKnownByItsOwnNameAndByThatInItsUrl() {
+		// Like a pooler's alias, the escaped name differs from what the server reports.
+		String name = database.jdbc().queryForObject("select current_database()", String.class);
+		String alias = "%" + Integer.toHexString(name.charAt(0)) + name.substring(1);
+		try (HikariDataSource pool = database.database().newDataSource((config) -> config.setJdbcUrl(database.database().jdbcUrl().replace(name, alias)))) {
+			DatabaseGuard guard = new DatabaseGuard(pool, DatabaseGuard.Mode.FIXED);
+			guard.identifyStoreInAdvance();
+			assertThat(guard.storeDatabaseNames()).containsExactlyInAnyOrder(name, alias);
+		}
+	}
+
+}
