@@ -32,8 +32,8 @@ class EventStatementsIntegrationTests extends AbstractStatementTests {
 	void endedSubscriptionAndThoseThatDoNotMatchGetNoJob() {
 		subscribe("ended").run();
 		execute("update workhorse.subscription set ended_at = ?, ended_by = 'ada', end_reason = 'test'", NOW);
-		subscribe("other").with("event", "sent").run();
-		subscribe("picky").with("filter", "{\"/id\": 2}").run();
+		subscribe("other").with("event", List.of("sent")).run();
+		subscribe("picky").with("filter", List.of("{\"/id\": 2}")).run();
 		event("{\"id\": 1}", NOW);
 		assertThat(dispatch().row("events", "jobs")).containsExactly(1, 0);
 	}
@@ -52,7 +52,7 @@ class EventStatementsIntegrationTests extends AbstractStatementTests {
 	@CsvSource(delimiter = '|',
 			value = { "[1] | {}", "{\"other\": 1} | {}", "{\"id\": 1, \"other\": 1} | {\"id\": 1}" })
 	void subscriberThatNamesMembersGetsAnObjectWithOnlyThose(String payload, String reduced) {
-		subscribe("a").with("payload_fields", List.of("id")).run();
+		subscribe("a").with("payload_fields", List.of("{id}")).run();
 		subscribe("b").run();
 		event(payload, NOW);
 		dispatch();
@@ -141,11 +141,11 @@ class EventStatementsIntegrationTests extends AbstractStatementTests {
 	}
 
 	private Call subscribe(String type) {
-		return statement("event/declare-subscription").with("event", "paid")
-			.with("type", type)
-			.with("queue", "q")
-			.with("payload_fields", List.of())
-			.with("options", "{}");
+		return statement("event/declare-subscriptions").with("event", List.of("paid"))
+			.with("type", List.of(type))
+			.with("queue", List.of("q"))
+			.with("payload_fields", List.of("{}"))
+			.with("options", List.of("{}"));
 	}
 
 	private Rows dispatch() {

@@ -1,11 +1,13 @@
--- Stores a handler's subscription to an event. A stored subscription of the same event and job type is overwritten if
+-- Stores the event subscriptions of a node. A stored subscription of the same event and job type is overwritten if
 -- it differs or was ended, and is otherwise left unchanged.
--- Locks: that subscription only, so nodes that start together cannot deadlock.
+-- Locks: those subscriptions, in the order of event and type, so nodes that start together cannot deadlock.
 -- Index: subscription_pk.
+with
+\ir declared-subscriptions.part.sql
 insert into workhorse.subscription (event, type, queue, filter, payload_fields, options, declared_at)
-select
-  :event, :type, :queue, cast(:filter as jsonb), nullif(cast(:payload_fields as text[]), '{}'),
-  cast(:options as jsonb), workhorse.clock()
+select event, type, queue, filter, payload_fields, options, workhorse.clock()
+from declared
+order by event, type
 on conflict (event, type) do update
 set queue = excluded.queue,
     filter = excluded.filter,
