@@ -7,15 +7,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.EnqueueRequest;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
+import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.internal.worker.attempt.Attempt;
 
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -24,15 +29,21 @@ import static org.assertj.core.api.Assertions.linesOf;
 
 /**
  * Handlers with three effects: without a transaction, in their own, and in that of the
- * job. The other system is a file for each job, so it works while the database is away.
+ * job. The other system is a file for each job, so it works while the database is away. Transactional jobs come in bursts, so that their effects share commits, also with values that the database refuses.
  */
 final class EffectTraffic implements Traffic {
+
+	static final String REFUSAL = "alter table workhorse.checkpoint add check (value #>> '{}' <> '%s');".formatted(new UUID(0, 0));
+
+	private static final int BURST = 4;
 
 	private static final String PLAIN = "effects";
 
 	private static final String OWN_TRANSACTION = "effects-in-own-transaction";
 
 	private static final String TRANSACTIONAL = "effects-in-transaction";
+
+	private static final String REFUSED = "effect-with-a-refused-value";
 
 	private static final List<String> TYPES = List.of(PLAIN, OWN_TRANSACTION, TRANSACTIONAL);
 
@@ -62,7 +73,8 @@ final class EffectTraffic implements Traffic {
 				new DataSourceTransactionManager(node.jdbc().getDataSource()));
 		return List.of(node.handler(PLAIN, (work, job) -> fulfil(node, work, job)),
 				node.handler(OWN_TRANSACTION, (work, job) -> own.execute((status) -> fulfil(node, work, job))),
-				node.handler(TRANSACTIONAL, (work, job) -> fulfil(node, work, job)).inTransaction());
+				node.handler(TRANSACTIONAL, (work, job) -> fulfil(node, work, job)).inTransaction(),
+node.handler(REFUSED, (work, job) -> storeRefusedValue(job)).inTransaction());
 	}
 
 	private static UUID fulfil(Node node, Work work, JobContext job) {
@@ -74,6 +86,16 @@ final class EffectTraffic implements Traffic {
 			note("used", work, job, step, value);
 		}
 		return node.run(work, job);
+	}
+
+	// As a dead letter, the job would be redriven without end.
+	private static Object storeRefusedValue(JobContext job) {
+		try {
+			return job.effect("reserve", UUID.class, () -> new UUID(0, 0));
+		}
+		catch (PermanentFailureException ex) {
+			return "refused";
+		}
 	}
 
 	private static UUID note(String what, Work work, JobContext job, String step, UUID value) {
@@ -90,16 +112,37 @@ final class EffectTraffic implements Traffic {
 	@Override
 	public void call(Caller caller) {
 		String type = TYPES.get(caller.random().nextInt(TYPES.size()));
+		List<Work> works = Stream.generate(this::newWork).limit(type.equals(TRANSACTIONAL) ? BURST : 1).toList();
+		List<EnqueueRequest> requests = works.stream().map((work) -> new EnqueueRequest(type, work)).toList();
+		caller.askAll(type, works, (asked) -> caller.queue().enqueueAll(requests).stream().map(Answer::of).toList());
+if (type.equals(TRANSACTIONAL)) {
+caller.ask(REFUSED, Caller.fresh(REFUSED), (work) -> Answer.of(caller.queue().enqueueWithResult(REFUSED, work, EnqueueOptions.defaults())));
+}
+	}
+
+	private Work newWork() {
 		File file = org.assertj.core.util.Files.newTemporaryFile();
 		file.deleteOnExit();
 		this.files.add(file.toPath());
-		caller.ask(type, new Work(file.getPath(), 1),
-				(work) -> Answer.of(caller.queue().enqueueWithResult(type, work, EnqueueOptions.defaults())));
+		return new Work(file.getPath(), 1);
+	}
+
+	@Override
+	public Map<String, Integer> situations(JdbcTemplate jdbc, Requests requests) {
+		return Map.of("effects that shared a commit", jdbc.queryForObject(
+				"select count(*) - count(distinct xmin::text) from workhorse.checkpoint where name = 'reserve'", Integer.class));
 	}
 
 	@Override
 	public void check(Evidence evidence) {
 		TYPES.forEach(evidence::checkRequests);
+evidence.checkRequestsThatMayFail(REFUSED);
+evidence.check("a refused value fails its effect", """
+				select job.id::text
+				from workhorse.job
+				join workhorse.job_outcome on job_id = job.id
+				where type = ? and result <> '"refused"'
+				""", REFUSED);
 		String[] lines = this.files.stream().flatMap((file) -> linesOf(file).stream()).toArray(String[]::new);
 		assertThat(lines).as("calls of effects").isNotEmpty();
 		evidence.check("a handler gets past an effect only once its value is stored", NOT_STORED, lines, "used");

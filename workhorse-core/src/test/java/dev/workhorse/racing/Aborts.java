@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
@@ -50,7 +49,7 @@ final class Aborts implements Feature {
 	private void hang(Work work) {
 		Hang hang = this.hangs.get(work);
 		hang.begun().countDown();
-		await(hang.over());
+		Time.await(hang.over());
 		Time.spend(work.millis());
 	}
 
@@ -64,7 +63,7 @@ final class Aborts implements Feature {
 		Hang hang = new Hang(new CountDownLatch(1), new CountDownLatch(1));
 		this.hangs.put(request.work, hang);
 		caller.withoutTransaction().enqueue("enqueue", List.of(request), Request::toEnqueue);
-		await(hang.begun());
+		Time.await(hang.begun());
 		if (caller.oneIn(3)) {
 			hang.over().countDown();
 		}
@@ -79,16 +78,6 @@ final class Aborts implements Feature {
 		hang.over().countDown();
 		if (release.committed && Boolean.TRUE.equals(release.result)) {
 			this.released.add(request.job);
-		}
-	}
-
-	// Another caller may have cancelled the job.
-	private static void await(CountDownLatch signal) {
-		try {
-			boolean unused = signal.await(1, TimeUnit.SECONDS);
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
 		}
 	}
 

@@ -86,3 +86,6 @@ begin
   );
 end
 $$;
+
+-- Gives effects a value that only the database refuses.
+alter table workhorse.checkpoint add check (value <> '"refused"');
