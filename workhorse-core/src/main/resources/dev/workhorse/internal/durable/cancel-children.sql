@@ -19,10 +19,10 @@ child as materialized (
     and (select true from workhorse.job_run where job_run.job_id = job.id)
 ),
 held as materialized (
-  select child.id, child.details, run.state, run.type
+  select child.id, child.details, run.row_id, run.state, run.type
   from (select child.id, child.details from child order by child.id) as child
   cross join lateral (
-    select job_run.state, job_run.type
+    select job_run.ctid as row_id, job_run.state, job_run.type
     from workhorse.job_run
     where job_run.job_id = child.id
       and job_run.xmin = (select seen.xmin from workhorse.job_run as seen where seen.job_id = child.id)
@@ -31,22 +31,19 @@ held as materialized (
 ),
 ending as (
   select
-    held.id as job_id, 'cancelled' as state, moment.at, held.details as error,
+    held.row_id, 'cancelled' as state, moment.at, held.details as error,
     workhorse.cancelled_until(held.type, moment.at) as keep_until
   from held
   cross join moment
-  -- With <> 'running', the planner would expect so many rows that it might read all of job_run.
-  where held.state in ('scheduled', 'ready', 'waiting')
+  where held.state <> 'running'
 ),
 \ir ../state/end.part.sql,
 asked as (
   update workhorse.job_run
   set cancel_request = held.details
   from held
-  where job_run.job_id = held.id
+  where job_run.ctid = held.row_id
     and held.state = 'running'
-    -- This repeats the join condition. Without it, a plan cached while job_run was empty would read the whole table.
-    and job_run.job_id = any (array(select held.id from held where held.state = 'running'))
     and job_run.cancel_request is null
   returning job_run.job_id, job_run.cancel_request
 ),
