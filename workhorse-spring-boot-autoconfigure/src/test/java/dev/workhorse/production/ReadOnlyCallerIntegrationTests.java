@@ -1,9 +1,6 @@
 package dev.workhorse.production;
 
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
@@ -12,9 +9,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import javax.sql.DataSource;
 
-import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
+import dev.workhorse.InvalidRequestException;
 import dev.workhorse.ReadOnlyTransactionException;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.conductor.Conductor;
@@ -33,6 +30,7 @@ import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
 import dev.workhorse.testsupport.StatementCounter;
+import dev.workhorse.workflow.Workflows;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -43,9 +41,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
-import org.springframework.jdbc.support.JdbcTransactionManager;
-import org.springframework.jdbc.support.JdbcUtils;
-import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -75,19 +70,19 @@ class ReadOnlyCallerIntegrationTests {
 	}
 
 	@Test
-	void keysAndSchedulesAreCurrent() {
+	void lookupsStayOnTheReplicaAndChangesOfKeysAreRefused() {
 		Conductor conductor = node.bean(Conductor.class);
 		RecurringJobs schedules = node.bean(RecurringJobs.class);
 		UUID keyed = node.queue.enqueue("unhandled", 1, EnqueueOptions.idempotencyKey("click"));
-		UUID latest = conductor.invoke("unhandled", 1, InvokeOptions.latest("product"));
+		conductor.invoke("unhandled", 1, InvokeOptions.latest("product"));
 		schedules.put("yearly", "unhandled", 1, Recurrence.cron("@yearly"));
-		node.onStandby(() -> {
-			LiveKey key = node.jobs.find(keyed).orElseThrow().key();
-			assertThat(node.jobs.holdsKey(keyed, "click")).isTrue();
-			assertThat(node.jobs.explain(key.scope(), "click").holder().jobId()).isEqualTo(keyed);
-			assertThat(node.jobs.findKeys(key.scope(), "click")).containsExactly(key);
-			assertThat(conductor.findUnfinished("unhandled", InvokeOptions.latest("product"))).contains(latest);
-			assertThat(schedules.find("yearly")).isPresent();
+		LiveKey key = node.jobs.find(keyed).orElseThrow().key();
+node.onStandby(() -> {
+assertThat(node.jobs.find(keyed)).isEmpty();
+assertThat(node.jobs.findKeys(key.scope(), "click")).isEmpty();
+assertThat(conductor.findUnfinished("unhandled", InvokeOptions.latest("product"))).isEmpty();
+assertThat(schedules.find("yearly")).isEmpty();
+assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> node.workflows.progress(keyed));
 			assertRefused(() -> node.queue.enqueue("unhandled", 1, EnqueueOptions.idempotencyKey("click")));
 			assertRefused(() -> node.jobs.releaseDigest(key.scope(), key.digest(), AUDIT));
 			assertRefused(() -> conductor.cancel("unhandled", InvokeOptions.latest("product"), AUDIT));
@@ -95,18 +90,15 @@ class ReadOnlyCallerIntegrationTests {
 	}
 
 	@Test
-	void resultIsCurrentAndAWaitIsRefused() {
+	void waitForAResultIsRefused() {
 		UUID id = node.write("acme", () -> node.queue.enqueue("entry.add", "done"));
 		assertThat(node.workflows.await(id, String.class, Polling.TIMEOUT)).isEqualTo("done");
-		node.onStandby(() -> {
-			assertThat(node.jobs.find(id).orElseThrow().result()).isEqualTo("\"done\"");
-			assertThatIllegalStateException().isThrownBy(() -> node.workflows.await(id, String.class, Polling.TIMEOUT))
-				.withMessageEndingWith("wait after it has ended");
-		});
+		node.onStandby(() -> assertThatIllegalStateException().isThrownBy(() -> node.workflows.await(id, String.class, Polling.TIMEOUT))
+				.withMessageEndingWith("wait after it has ended"));
 	}
 
 	@Test
-	void dryRunIsCurrentAndBulkActionsAreRefused() {
+	void dryRunLagsAndBulkActionsAreRefused() {
 		UUID failed = node.queue.enqueue("entry.find", "no number", EnqueueOptions.defaults().maxAttempts(1));
 		TestJobStore.awaitState(node.context, failed, JobState.FAILED);
 		UUID group = node.workflows
@@ -115,7 +107,7 @@ class ReadOnlyCallerIntegrationTests {
 		JobSearch search = JobSearch.all().among(List.of(failed));
 		UUID prepared = node.jobs.prepareBulk(BulkAction.retry(), search).id();
 		node.onStandby(() -> {
-			assertThat(node.jobs.retryAll(DeadLetterFilter.all(), "request", AUDIT, true)).isOne();
+			assertThat(node.jobs.retryAll(DeadLetterFilter.all(), "request", AUDIT, true)).isZero();
 			assertRefused(() -> node.jobs.retryAll(DeadLetterFilter.all(), "request", AUDIT, false));
 			assertRefused(() -> node.jobs.retry(failed, "request", AUDIT));
 			assertRefused(() -> node.jobs.redrive(failed, "request", AUDIT));
@@ -129,48 +121,28 @@ class ReadOnlyCallerIntegrationTests {
 	}
 
 	@Test
-	void readWorksWhileThePrimarysPoolIsFull() throws SQLException {
-		UUID id = node.queue.enqueue("unhandled", 1);
-		HikariDataSource pool = node.context.getBean("primary", HikariDataSource.class);
-		List<Connection> held = new ArrayList<>();
-		try {
-			while (held.size() < pool.getMaximumPoolSize()) {
-				held.add(pool.getConnection());
-			}
-			node.onStandby(() -> assertThat(node.jobs.find(id)).isPresent());
-		}
-		finally {
-			held.forEach(JdbcUtils::closeConnection);
-		}
-	}
-
-	@Test
-	void interruptedCallerGetsItsAnswerAndKeepsItsInterrupt() {
-		UUID id = node.queue.enqueue("unhandled", 1);
-		node.onStandby(() -> {
-			Thread.currentThread().interrupt();
-			boolean found = node.jobs.find(id).isPresent();
-			assertThat(Thread.interrupted()).isTrue();
-			assertThat(found).isTrue();
-		});
+	void roleThatCannotIdentifyServersStillGetsTheResultFromThePrimary() {
+		UUID id = finishedJob();
+		Workhorse client = routedClient(new DriverManagerDataSource(node.database.primary.server().jdbcUrl(), "reader", "reader"));
+		route.set(new DriverManagerDataSource(node.database.standby.server().jdbcUrl(), "reader", "reader"));
+		assertThat(client.workflows().await(id, String.class, Duration.ofMillis(1))).isEqualTo("routed");
 	}
 
 	@Test
 	void routingByAThreadLocalNeedsNoTransaction() {
-		UUID id = node.write("acme", () -> node.queue.enqueue("entry.add", "routed"));
+		UUID id = finishedJob();
 		Workhorse client = routedClient(this.primary);
-		TestJobStore.awaitFinished(node.context, id);
 		route.set(this.standby);
 		assertThat(client.workflows().await(id, String.class, Duration.ofMillis(1))).isEqualTo("routed");
 	}
 
 	@Test
 	void oneUrlCanLeadToBothServers() {
-		UUID id = node.queue.enqueue("unhandled", 1);
+		UUID id = finishedJob();
 		Workhorse client = routedClient(eitherServer("primary"));
 		route.set(eitherServer("secondary"));
 		assertThat(client.jobs().list(JobFilter.all(), null, 1).items()).isEmpty();
-		assertThat(client.jobs().find(id)).isPresent();
+		assertThat(client.workflows().await(id, String.class, Duration.ofMillis(1))).isEqualTo("routed");
 	}
 
 	@ParameterizedTest
@@ -180,10 +152,11 @@ class ReadOnlyCallerIntegrationTests {
 		DataSource counted = routing(StatementCounter
 			.on((onlyStandby) ? this.standby : this.primary, (sql) -> senders.add(Thread.currentThread()))
 			.dataSource());
-		RecurringJobs schedules = Workhorse.builder(counted).build().recurringJobs();
-		assertThat(schedules.find("none")).isEmpty();
-		senders.clear();
-		readOnly(counted).executeWithoutResult((status) -> assertThat(schedules.find("none")).isEmpty());
+		Workflows workflows = Workhorse.builder(counted).build().workflows();
+ThrowingCallable lookup = () -> workflows.await(UUID.randomUUID(), String.class, Duration.ofMillis(1));
+assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(lookup);
+senders.clear();
+assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(lookup);
 		assertThat(senders).containsExactly(Thread.currentThread());
 	}
 
@@ -217,10 +190,10 @@ class ReadOnlyCallerIntegrationTests {
 		return dataSource;
 	}
 
-	private static TransactionTemplate readOnly(DataSource dataSource) {
-		TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(dataSource));
-		transaction.setReadOnly(true);
-		return transaction;
+	private static UUID finishedJob() {
+		UUID id = node.write("acme", () -> node.queue.enqueue("entry.add", "routed"));
+		TestJobStore.awaitFinished(node.context, id);
+		return id;
 	}
 
 	private static void assertRefused(ThrowingCallable call) {

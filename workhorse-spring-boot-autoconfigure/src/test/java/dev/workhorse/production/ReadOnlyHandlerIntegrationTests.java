@@ -1,7 +1,10 @@
 package dev.workhorse.production;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +15,7 @@ import java.util.function.Function;
 
 import javax.sql.DataSource;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.ReadOnlyTransactionException;
 import dev.workhorse.autoconfigure.TestJobStore;
@@ -31,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.support.JdbcUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -94,6 +99,42 @@ class ReadOnlyHandlerIntegrationTests {
 		Polling.await("the progress").until(() -> node.jobs.find(id).orElseThrow().progress(), "50"::equals);
 		node.jobs.cancel(id, AUDIT);
 		assertThat(result(id)).isEqualTo("50");
+	}
+
+	@Test
+	void ownJobIsReadWhileThePrimarysPoolIsFull() {
+		HikariDataSource pool = node.context.getBean("primary", HikariDataSource.class);
+		UUID id = start((job) -> {
+			List<Connection> held = new ArrayList<>();
+			try {
+				while (held.size() < pool.getMaximumPoolSize()) {
+					held.add(pool.getConnection());
+				}
+				return node.jobs.find(job.jobId()).isPresent();
+			}
+			catch (SQLException ex) {
+				throw new IllegalStateException(ex);
+			}
+			finally {
+				held.forEach(JdbcUtils::closeConnection);
+			}
+		});
+		assertThat(result(id)).isEqualTo(true);
+	}
+
+	@Test
+	void interruptedHandlerGetsItsAnswerAndKeepsItsInterrupt() {
+		UUID id = start((job) -> {
+			Thread.currentThread().interrupt();
+			return List.of(node.jobs.find(job.jobId()).isPresent(), Thread.interrupted());
+		});
+		assertThat(result(id)).isEqualTo(List.of(true, true));
+	}
+
+	@Test
+	void otherJobIsReadFromTheStandby() {
+		UUID other = start((job) -> "other");
+		assertThat(result(start((job) -> node.jobs.find(other).isPresent()))).isEqualTo(false);
 	}
 
 	@Test

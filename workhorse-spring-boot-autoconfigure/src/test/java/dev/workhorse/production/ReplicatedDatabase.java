@@ -32,6 +32,9 @@ final class ReplicatedDatabase implements AutoCloseable {
 		Workhorse.builder(connect(this.primary)).build().prepareSchema();
 		this.clock = DatabaseClock.install(connect(this.primary));
 		this.jdbc.execute(LedgerEntry.TABLES + "create table public.sent (text text)");
+		this.jdbc.execute("""
+				create role reader login password 'reader' in role pg_read_all_data;
+				revoke execute on function pg_control_system() from public""");
 		this.standby = this.primary.startStandby();
 		JdbcTemplate onStandby = new JdbcTemplate(connect(this.standby));
 		onStandby.execute("select pg_wal_replay_pause()");

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.Labeled;
 import dev.workhorse.internal.sql.SqlStatement;
-import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.transaction.Queries;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.payload.PayloadCodec;
@@ -57,17 +56,18 @@ public final class LinkQueries {
 
 	private static final int MAX_LISTED_RESULT_BYTES = 4_096;
 
-	private final Queries primary;
+	/** Chooses where to read the links of a job. */
+	private final Function<UUID, Queries> queriesAbout;
 
 	private final PayloadCodec codec;
 
-	public LinkQueries(CallerTransaction transaction, PayloadCodec codec) {
-		this.primary = transaction.onPrimary();
+	public LinkQueries(Function<UUID, Queries> queriesAbout, PayloadCodec codec) {
+		this.queriesAbout = queriesAbout;
 		this.codec = codec;
 	}
 
 	public GroupProgress progress(UUID jobId) {
-		return this.primary
+		return this.queriesAbout.apply(jobId)
 			.queryMany(COUNT_LINKS, new MapSqlParameterSource("id", jobId),
 					(row, index) -> new GroupCounts(row.getInt("total"), row.getInt("pending"), row.getInt("succeeded"),
 							row.getInt("failed"), row.getInt("cancelled"), row.getInt("removed")))
@@ -94,26 +94,27 @@ public final class LinkQueries {
 	}
 
 	private Stream<LinkedJob> stream(SqlStatement statement, UUID jobId, MapSqlParameterSource values) {
-		List<LinkedJobAtPosition> first = this.primary.queryWithGenericPlan(statement,
-				values.addValue("id", jobId).addValue("max_jobs", PAGE_SIZE), this::read);
+		Queries queries = this.queriesAbout.apply(jobId);
+		List<LinkedJobAtPosition> first = queries.queryWithGenericPlan(statement,
+				values.addValue("id", jobId).addValue("max_jobs", PAGE_SIZE), (row, index) -> read(queries, row));
 		if (first.isEmpty() && isGroupCallback(jobId).isEmpty()) {
 			throw unknownJobException(jobId);
 		}
-		return Stream.iterate(first, (page) -> !page.isEmpty(), (page) -> nextPage(statement, values, page))
+		return Stream.iterate(first, (page) -> !page.isEmpty(), (page) -> nextPage(queries, statement, values, page))
 			.flatMap(List::stream)
 			.map(LinkedJobAtPosition::job);
 	}
 
-	private List<LinkedJobAtPosition> nextPage(SqlStatement statement, MapSqlParameterSource values,
+	private List<LinkedJobAtPosition> nextPage(Queries queries, SqlStatement statement, MapSqlParameterSource values,
 			List<LinkedJobAtPosition> page) {
 		if (page.size() < PAGE_SIZE) {
 			return List.of();
 		}
-		return this.primary.queryWithGenericPlan(statement,
-				values.addValue("after", page.get(PAGE_SIZE - 1).position()), this::read);
+		return queries.queryWithGenericPlan(statement,
+				values.addValue("after", page.get(PAGE_SIZE - 1).position()), (row, index) -> read(queries, row));
 	}
 
-	private LinkedJobAtPosition read(ResultSet row, int index) throws SQLException {
+	private LinkedJobAtPosition read(Queries queries, ResultSet row) throws SQLException {
 		UUID jobId = row.getObject("job_id", UUID.class);
 		String state = row.getString("state");
 		String listed = row.getString("result");
@@ -121,22 +122,22 @@ public final class LinkQueries {
 		return new LinkedJobAtPosition(row.getObject("position"), new ListedLink(jobId,
 				Labeled.of(LinkKind.class, row.getString("kind")), row.getString("type"),
 				(state.equals("removed")) ? null : JobState.of(state), row.getString("error"),
-				(type) -> (hasResult) ? this.codec.read((listed != null) ? listed : fetchResult(jobId), type) : null));
+				(type) -> (hasResult) ? this.codec.read((listed != null) ? listed : fetchResult(queries, jobId), type) : null));
 	}
 
-	private String fetchResult(UUID jobId) {
-		return find(FIND_LINKED_RESULT, jobId, (row, index) -> Optional.ofNullable(row.getString("result")))
+	private static String fetchResult(Queries queries, UUID jobId) {
+		return find(queries, FIND_LINKED_RESULT, jobId, (row, index) -> Optional.ofNullable(row.getString("result")))
 			.orElseThrow(() -> jobRemovedException(jobId))
 			.orElseThrow(() -> new IllegalStateException(
 					"The result of job %s was erased; catch this exception to continue without it".formatted(jobId)));
 	}
 
 	private Optional<Boolean> isGroupCallback(UUID jobId) {
-		return find(FIND_LINKED_JOB, jobId, (row, index) -> row.getBoolean("callback"));
+		return find(this.queriesAbout.apply(jobId), FIND_LINKED_JOB, jobId, (row, index) -> row.getBoolean("callback"));
 	}
 
-	private <T> Optional<T> find(SqlStatement statement, UUID jobId, RowMapper<T> mapper) {
-		return this.primary.query(statement, new MapSqlParameterSource("id", jobId), mapper).stream().findFirst();
+	private static <T> Optional<T> find(Queries queries, SqlStatement statement, UUID jobId, RowMapper<T> mapper) {
+		return queries.query(statement, new MapSqlParameterSource("id", jobId), mapper).stream().findFirst();
 	}
 
 	private static InvalidRequestException unknownJobException(UUID jobId) {

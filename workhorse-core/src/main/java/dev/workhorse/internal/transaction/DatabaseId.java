@@ -45,6 +45,15 @@ public record DatabaseId(String name, long serverStart, boolean standby) {
 		}
 	}
 
+	// Asks first, because a refusal would abort the caller's transaction.
+	static boolean mayQuerySystemIdentifier(Connection connection) throws SQLException {
+		try (Statement statement = connection.createStatement();
+				ResultSet row = statement.executeQuery("select has_function_privilege('pg_control_system()', 'execute')")) {
+			row.next();
+			return row.getBoolean(1);
+		}
+	}
+
 	static Optional<String> nameInUrl(String url) {
 		Matcher parts = POSTGRES_URL.matcher(url);
 		return parts.find() ? Optional.of(parts.group(1)) : Optional.empty();

@@ -39,7 +39,7 @@ public final class KeyedJobControl implements KeyedJobs {
 
 	@Override
 	public Optional<UUID> findNewest(KeyDigest key) {
-		return this.transaction.onPrimary().execute((session) -> findNewestFirst(session, key)).stream().findFirst();
+		return this.transaction.execute((session) -> findNewestFirst(session, key)).stream().findFirst();
 	}
 
 	@Override

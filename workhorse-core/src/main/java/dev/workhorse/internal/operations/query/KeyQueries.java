@@ -25,7 +25,6 @@ import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
-import dev.workhorse.internal.transaction.Queries;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.KeyExplanation;
 import dev.workhorse.operations.KeyExplanation.Forecast;
@@ -56,18 +55,18 @@ public final class KeyQueries {
 	private static final Forecast FREE_KEY_FORECAST = new Forecast(EnqueueOutcome.ACCEPTED.label(),
 			EnqueueOutcome.ACCEPTED.label());
 
-	private final Queries primary;
+	private final CallerTransaction transaction;
 
 	private final KeyHasher hasher;
 
 	public KeyQueries(CallerTransaction transaction, KeyHasher hasher) {
-		this.primary = transaction.onPrimary();
+		this.transaction = transaction;
 		this.hasher = hasher;
 	}
 
 	public KeyExplanation explain(EnqueueKey key) {
 		KeyDigest digest = this.hasher.digest(KeySpace.ENQUEUE, key);
-		return this.primary
+		return this.transaction
 			.query(EXPLAIN_KEY, new MapSqlParameterSource("key_hash", digest.bytes()),
 					(row, index) -> explain(key, digest,
 							new KeyOwnerState(readHolder(row), row.getBoolean("unstarted"), row.getBoolean("erased"),
@@ -147,7 +146,7 @@ public final class KeyQueries {
 	private List<LiveKey> findByHashes(List<byte[]> hashes, boolean withFinished) {
 		MapSqlParameterSource values = new MapSqlParameterSource("hashes", SqlArrays.of("bytea", hashes.toArray()))
 			.addValue("with_finished", withFinished, Types.BOOLEAN);
-		return this.primary.query(FIND_KEYS, values, KeyQueries::liveKey);
+		return this.transaction.query(FIND_KEYS, values, KeyQueries::liveKey);
 	}
 
 	public boolean isOwnedBy(UUID jobId, EnqueueKey key) {
@@ -162,7 +161,7 @@ public final class KeyQueries {
 		if (!DIGEST_PREFIX_PATTERN.matcher(digest).matches()) {
 			throw new InvalidRequestException("digest", "12 to 64 lower-case hex characters", "something else");
 		}
-		return this.primary.query(FIND_KEY_HOLDERS,
+		return this.transaction.query(FIND_KEY_HOLDERS,
 				new MapSqlParameterSource("digest", digest).addValue("scope", scope, Types.VARCHAR),
 				KeyQueries::liveKey);
 	}
