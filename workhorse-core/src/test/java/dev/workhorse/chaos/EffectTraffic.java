@@ -29,11 +29,14 @@ import static org.assertj.core.api.Assertions.linesOf;
 
 /**
  * Handlers with three effects: without a transaction, in their own, and in that of the
- * job. The other system is a file for each job, so it works while the database is away. Transactional jobs come in bursts, so that their effects share commits, also with values that the database refuses.
+ * job. The other system is a file for each job, so it works while the database is away.
+ * Transactional jobs come in bursts, so that their effects share commits, also with
+ * values that the database refuses.
  */
 final class EffectTraffic implements Traffic {
 
-	static final String REFUSAL = "alter table workhorse.checkpoint add check (value #>> '{}' <> '%s');".formatted(new UUID(0, 0));
+	static final String REFUSAL = "alter table workhorse.checkpoint add check (value #>> '{}' <> '%s');"
+		.formatted(new UUID(0, 0));
 
 	private static final int BURST = 4;
 
@@ -74,7 +77,7 @@ final class EffectTraffic implements Traffic {
 		return List.of(node.handler(PLAIN, (work, job) -> fulfil(node, work, job)),
 				node.handler(OWN_TRANSACTION, (work, job) -> own.execute((status) -> fulfil(node, work, job))),
 				node.handler(TRANSACTIONAL, (work, job) -> fulfil(node, work, job)).inTransaction(),
-node.handler(REFUSED, (work, job) -> storeRefusedValue(job)).inTransaction());
+				node.handler(REFUSED, (work, job) -> storeRefusedValue(job)).inTransaction());
 	}
 
 	private static UUID fulfil(Node node, Work work, JobContext job) {
@@ -115,9 +118,10 @@ node.handler(REFUSED, (work, job) -> storeRefusedValue(job)).inTransaction());
 		List<Work> works = Stream.generate(this::newWork).limit(type.equals(TRANSACTIONAL) ? BURST : 1).toList();
 		List<EnqueueRequest> requests = works.stream().map((work) -> new EnqueueRequest(type, work)).toList();
 		caller.askAll(type, works, (asked) -> caller.queue().enqueueAll(requests).stream().map(Answer::of).toList());
-if (type.equals(TRANSACTIONAL)) {
-caller.ask(REFUSED, Caller.fresh(REFUSED), (work) -> Answer.of(caller.queue().enqueueWithResult(REFUSED, work, EnqueueOptions.defaults())));
-}
+		if (type.equals(TRANSACTIONAL)) {
+			caller.ask(REFUSED, Caller.fresh(REFUSED),
+					(work) -> Answer.of(caller.queue().enqueueWithResult(REFUSED, work, EnqueueOptions.defaults())));
+		}
 	}
 
 	private Work newWork() {
@@ -129,15 +133,17 @@ caller.ask(REFUSED, Caller.fresh(REFUSED), (work) -> Answer.of(caller.queue().en
 
 	@Override
 	public Map<String, Integer> situations(JdbcTemplate jdbc, Requests requests) {
-		return Map.of("effects that shared a commit", jdbc.queryForObject(
-				"select count(*) - count(distinct xmin::text) from workhorse.checkpoint where name = 'reserve'", Integer.class));
+		return Map.of("effects that shared a commit",
+				jdbc.queryForObject(
+						"select count(*) - count(distinct xmin::text) from workhorse.checkpoint where name = 'reserve'",
+						Integer.class));
 	}
 
 	@Override
 	public void check(Evidence evidence) {
 		TYPES.forEach(evidence::checkRequests);
-evidence.checkRequestsThatMayFail(REFUSED);
-evidence.check("a refused value fails its effect", """
+		evidence.checkRequestsThatMayFail(REFUSED);
+		evidence.check("a refused value fails its effect", """
 				select job.id::text
 				from workhorse.job
 				join workhorse.job_outcome on job_id = job.id

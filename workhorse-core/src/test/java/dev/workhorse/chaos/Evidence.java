@@ -217,8 +217,8 @@ final class Evidence {
 	}
 
 	static void createTables(DataSource dataSource) {
-		new JdbcTemplate(dataSource)
-			.execute(TABLES + Timeline.TABLES + DirectTraffic.TABLES + FullPoolTraffic.TABLES + CopyTraffic.TABLES + EffectTraffic.REFUSAL);
+		new JdbcTemplate(dataSource).execute(TABLES + Timeline.TABLES + DirectTraffic.TABLES + FullPoolTraffic.TABLES
+				+ CopyTraffic.TABLES + EffectTraffic.REFUSAL);
 	}
 
 	/**

@@ -30,7 +30,6 @@ import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
 import dev.workhorse.testsupport.StatementCounter;
-import dev.workhorse.workflow.Workflows;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -41,6 +40,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -70,21 +71,22 @@ class ReadOnlyCallerIntegrationTests {
 	}
 
 	@Test
-	void lookupsStayOnTheReplicaAndChangesOfKeysAreRefused() {
+	void lookupsStayOnTheReplicaAndChangesAreRefused() {
 		Conductor conductor = node.bean(Conductor.class);
 		RecurringJobs schedules = node.bean(RecurringJobs.class);
 		UUID keyed = node.queue.enqueue("unhandled", 1, EnqueueOptions.idempotencyKey("click"));
 		conductor.invoke("unhandled", 1, InvokeOptions.latest("product"));
 		schedules.put("yearly", "unhandled", 1, Recurrence.cron("@yearly"));
 		LiveKey key = node.jobs.find(keyed).orElseThrow().key();
-node.onStandby(() -> {
-assertThat(node.jobs.find(keyed)).isEmpty();
-assertThat(node.jobs.findKeys(key.scope(), "click")).isEmpty();
-assertThat(conductor.findUnfinished("unhandled", InvokeOptions.latest("product"))).isEmpty();
-assertThat(schedules.find("yearly")).isEmpty();
-assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> node.workflows.progress(keyed));
+		node.onStandby(() -> {
+			assertThat(node.jobs.find(keyed)).isEmpty();
+			assertThat(node.jobs.findKeys(key.scope(), "click")).isEmpty();
+			assertThat(conductor.findUnfinished("unhandled", InvokeOptions.latest("product"))).isEmpty();
+			assertThat(schedules.find("yearly")).isEmpty();
+			assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> node.workflows.progress(keyed));
 			assertRefused(() -> node.queue.enqueue("unhandled", 1, EnqueueOptions.idempotencyKey("click")));
 			assertRefused(() -> node.jobs.releaseDigest(key.scope(), key.digest(), AUDIT));
+			assertRefused(() -> schedules.resume("yearly"));
 			assertRefused(() -> conductor.cancel("unhandled", InvokeOptions.latest("product"), AUDIT));
 		});
 	}
@@ -93,8 +95,9 @@ assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> node.w
 	void waitForAResultIsRefused() {
 		UUID id = node.write("acme", () -> node.queue.enqueue("entry.add", "done"));
 		assertThat(node.workflows.await(id, String.class, Polling.TIMEOUT)).isEqualTo("done");
-		node.onStandby(() -> assertThatIllegalStateException().isThrownBy(() -> node.workflows.await(id, String.class, Polling.TIMEOUT))
-				.withMessageEndingWith("wait after it has ended"));
+		node.onStandby(() -> assertThatIllegalStateException()
+			.isThrownBy(() -> node.workflows.await(id, String.class, Polling.TIMEOUT))
+			.withMessageEndingWith("wait after it has ended"));
 	}
 
 	@Test
@@ -123,7 +126,8 @@ assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> node.w
 	@Test
 	void roleThatCannotIdentifyServersStillGetsTheResultFromThePrimary() {
 		UUID id = finishedJob();
-		Workhorse client = routedClient(new DriverManagerDataSource(node.database.primary.server().jdbcUrl(), "reader", "reader"));
+		Workhorse client = routedClient(
+				new DriverManagerDataSource(node.database.primary.server().jdbcUrl(), "reader", "reader"));
 		route.set(new DriverManagerDataSource(node.database.standby.server().jdbcUrl(), "reader", "reader"));
 		assertThat(client.workflows().await(id, String.class, Duration.ofMillis(1))).isEqualTo("routed");
 	}
@@ -152,11 +156,12 @@ assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> node.w
 		DataSource counted = routing(StatementCounter
 			.on((onlyStandby) ? this.standby : this.primary, (sql) -> senders.add(Thread.currentThread()))
 			.dataSource());
-		Workflows workflows = Workhorse.builder(counted).build().workflows();
-ThrowingCallable lookup = () -> workflows.await(UUID.randomUUID(), String.class, Duration.ofMillis(1));
-assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(lookup);
-senders.clear();
-assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(lookup);
+		RecurringJobs schedules = Workhorse.builder(counted).build().recurringJobs();
+		assertThat(schedules.resume("none")).isFalse();
+		senders.clear();
+		TransactionTemplate readOnly = new TransactionTemplate(new JdbcTransactionManager(counted));
+		readOnly.setReadOnly(true);
+		readOnly.executeWithoutResult((status) -> assertThat(schedules.resume("none")).isFalse());
 		assertThat(senders).containsExactly(Thread.currentThread());
 	}
 

@@ -22,7 +22,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * Falls into the traps that {@code docs/operating/wiring.md} names, and follows its advice.
+ * Falls into the traps that {@code docs/operating/wiring.md} names, and follows its
+ * advice.
  */
 @Tag(Kind.PROCESS)
 class WiringTrapsIntegrationTests {
@@ -34,7 +35,8 @@ class WiringTrapsIntegrationTests {
 	void moduleThatCallsJpaNeedsTheJpaManager() {
 		TransactionTemplate jpa = new TransactionTemplate(node.bean(PlatformTransactionManager.class));
 		TransactionCallback<UUID> module = (outer) -> jpa.execute((inner) -> node.queue.enqueue("unhandled"));
-		assertThatExceptionOfType(TransactionException.class).isThrownBy(() -> node.transaction("billingTransactionManager").execute(module));
+		assertThatExceptionOfType(TransactionException.class)
+			.isThrownBy(() -> node.transaction("billingTransactionManager").execute(module));
 		assertThat(node.jobs.find(node.transaction("transactionManager").execute(module))).isPresent();
 	}
 

@@ -56,12 +56,15 @@ public final class LinkQueries {
 
 	private static final int MAX_LISTED_RESULT_BYTES = 4_096;
 
+	private final Queries primary;
+
 	/** Chooses where to read the links of a job. */
 	private final Function<UUID, Queries> queriesAbout;
 
 	private final PayloadCodec codec;
 
-	public LinkQueries(Function<UUID, Queries> queriesAbout, PayloadCodec codec) {
+	public LinkQueries(Queries primary, Function<UUID, Queries> queriesAbout, PayloadCodec codec) {
+		this.primary = primary;
 		this.queriesAbout = queriesAbout;
 		this.codec = codec;
 	}
@@ -77,7 +80,7 @@ public final class LinkQueries {
 	}
 
 	public void requireGroup(UUID groupId) {
-		if (!isGroupCallback(groupId).orElse(false)) {
+		if (!isGroupCallback(this.primary, groupId).orElse(false)) {
 			throw new InvalidRequestException("groupId", "the id of a stored group, as enqueueGroup returns it",
 					String.valueOf(groupId));
 		}
@@ -97,7 +100,7 @@ public final class LinkQueries {
 		Queries queries = this.queriesAbout.apply(jobId);
 		List<LinkedJobAtPosition> first = queries.queryWithGenericPlan(statement,
 				values.addValue("id", jobId).addValue("max_jobs", PAGE_SIZE), (row, index) -> read(queries, row));
-		if (first.isEmpty() && isGroupCallback(jobId).isEmpty()) {
+		if (first.isEmpty() && isGroupCallback(queries, jobId).isEmpty()) {
 			throw unknownJobException(jobId);
 		}
 		return Stream.iterate(first, (page) -> !page.isEmpty(), (page) -> nextPage(queries, statement, values, page))
@@ -110,8 +113,8 @@ public final class LinkQueries {
 		if (page.size() < PAGE_SIZE) {
 			return List.of();
 		}
-		return queries.queryWithGenericPlan(statement,
-				values.addValue("after", page.get(PAGE_SIZE - 1).position()), (row, index) -> read(queries, row));
+		return queries.queryWithGenericPlan(statement, values.addValue("after", page.get(PAGE_SIZE - 1).position()),
+				(row, index) -> read(queries, row));
 	}
 
 	private LinkedJobAtPosition read(Queries queries, ResultSet row) throws SQLException {
@@ -119,10 +122,12 @@ public final class LinkQueries {
 		String state = row.getString("state");
 		String listed = row.getString("result");
 		boolean hasResult = row.getBoolean("has_result");
-		return new LinkedJobAtPosition(row.getObject("position"), new ListedLink(jobId,
-				Labeled.of(LinkKind.class, row.getString("kind")), row.getString("type"),
-				(state.equals("removed")) ? null : JobState.of(state), row.getString("error"),
-				(type) -> (hasResult) ? this.codec.read((listed != null) ? listed : fetchResult(queries, jobId), type) : null));
+		return new LinkedJobAtPosition(row.getObject("position"),
+				new ListedLink(jobId, Labeled.of(LinkKind.class, row.getString("kind")), row.getString("type"),
+						(state.equals("removed")) ? null : JobState.of(state), row.getString("error"),
+						(type) -> (hasResult)
+								? this.codec.read((listed != null) ? listed : fetchResult(queries, jobId), type)
+								: null));
 	}
 
 	private static String fetchResult(Queries queries, UUID jobId) {
@@ -132,8 +137,8 @@ public final class LinkQueries {
 					"The result of job %s was erased; catch this exception to continue without it".formatted(jobId)));
 	}
 
-	private Optional<Boolean> isGroupCallback(UUID jobId) {
-		return find(this.queriesAbout.apply(jobId), FIND_LINKED_JOB, jobId, (row, index) -> row.getBoolean("callback"));
+	private static Optional<Boolean> isGroupCallback(Queries queries, UUID jobId) {
+		return find(queries, FIND_LINKED_JOB, jobId, (row, index) -> row.getBoolean("callback"));
 	}
 
 	private static <T> Optional<T> find(Queries queries, SqlStatement statement, UUID jobId, RowMapper<T> mapper) {

@@ -48,7 +48,8 @@ public record DatabaseId(String name, long serverStart, boolean standby) {
 	// Asks first, because a refusal would abort the caller's transaction.
 	static boolean mayQuerySystemIdentifier(Connection connection) throws SQLException {
 		try (Statement statement = connection.createStatement();
-				ResultSet row = statement.executeQuery("select has_function_privilege('pg_control_system()', 'execute')")) {
+				ResultSet row = statement
+					.executeQuery("select has_function_privilege('pg_control_system()', 'execute')")) {
 			row.next();
 			return row.getBoolean(1);
 		}

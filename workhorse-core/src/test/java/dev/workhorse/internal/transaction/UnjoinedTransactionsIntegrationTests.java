@@ -33,7 +33,8 @@ class UnjoinedTransactionsIntegrationTests {
 		// Like a pooler's alias, the escaped name differs from what the server reports.
 		String name = database.jdbc().queryForObject("select current_database()", String.class);
 		String alias = "%" + Integer.toHexString(name.charAt(0)) + name.substring(1);
-		try (HikariDataSource pool = database.database().newDataSource((config) -> config.setJdbcUrl(database.database().jdbcUrl().replace(name, alias)))) {
+		try (HikariDataSource pool = database.database()
+			.newDataSource((config) -> config.setJdbcUrl(database.database().jdbcUrl().replace(name, alias)))) {
 			DatabaseGuard guard = new DatabaseGuard(pool, DatabaseGuard.Mode.FIXED);
 			guard.identifyStoreInAdvance();
 			assertThat(guard.storeDatabaseNames()).containsExactlyInAnyOrder(name, alias);

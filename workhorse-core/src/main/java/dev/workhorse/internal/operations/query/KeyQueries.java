@@ -25,6 +25,7 @@ import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.transaction.Queries;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.KeyExplanation;
 import dev.workhorse.operations.KeyExplanation.Forecast;
@@ -158,10 +159,22 @@ public final class KeyQueries {
 	 * Find up to two reserved keys whose hash starts with the given hex digest.
 	 */
 	public List<LiveKey> find(@Nullable String scope, String digest) {
+		return findByDigest(this.transaction, scope, digest);
+	}
+
+	/**
+	 * Find keys by their digest for a release, which a replica's answer would skip
+	 * silently.
+	 */
+	public List<LiveKey> findOnPrimary(String scope, String digest) {
+		return findByDigest(this.transaction.onPrimary(), scope, digest);
+	}
+
+	private static List<LiveKey> findByDigest(Queries queries, @Nullable String scope, String digest) {
 		if (!DIGEST_PREFIX_PATTERN.matcher(digest).matches()) {
 			throw new InvalidRequestException("digest", "12 to 64 lower-case hex characters", "something else");
 		}
-		return this.transaction.query(FIND_KEY_HOLDERS,
+		return queries.query(FIND_KEY_HOLDERS,
 				new MapSqlParameterSource("digest", digest).addValue("scope", scope, Types.VARCHAR),
 				KeyQueries::liveKey);
 	}
