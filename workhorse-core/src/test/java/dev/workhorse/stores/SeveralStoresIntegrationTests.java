@@ -669,6 +669,9 @@ class SeveralStoresIntegrationTests {
 		Supplier<Stream<SearchHit>> ofB = () -> node.inStore("b", () -> node.jobs().stream(hers));
 		assertThat(ofB.get().count()).isEqualTo(101);
 		assertThat(node.inStore("a", ofB.get()::count)).isEqualTo(101);
+		Stream<SearchHit> unread = ofB.get();
+		assertThatExceptionOfType(JobStoreException.class)
+			.isThrownBy(() -> node.inStore("a", () -> this.tenants.transaction().execute((status) -> unread.count())));
 		assertThat(node.inStore("b", () -> node.jobs().erase(hers, ADA)).applied()).isEqualTo(101);
 		assertThat(node.inStore("a", () -> node.jobs().erase(hers, ADA)).applied()).isOne();
 	}
