@@ -53,11 +53,15 @@ class EffectGroupsIntegrationTests {
 		}
 	});
 
-	private final EffectWriter writer = new EffectWriter(new SchemaJdbc(this.counter.dataSource(), "workhorse"),
-			this.thread, null);
+	private final SchemaJdbc jdbc = new SchemaJdbc(this.counter.dataSource(), "workhorse");
+
+	private final EffectWriter writer = new EffectWriter(this.jdbc, this.thread, null);
 
 	@BeforeEach
 	void occupyTheThread() {
+		// On Citus, the first statement also looks at the schema.
+		this.jdbc.now();
+		this.counter.reset();
 		this.thread.execute(this.busy::join);
 		Polling.await("the busy thread").until(() -> this.thread.getQueue().isEmpty());
 	}

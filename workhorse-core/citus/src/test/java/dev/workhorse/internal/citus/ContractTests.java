@@ -19,6 +19,8 @@ import org.junit.platform.suite.api.Suite;
 		"dev.workhorse.internal.event.KeyedEventsIntegrationTests",
 		"dev.workhorse.internal.link.DependenciesIntegrationTests",
 		"dev.workhorse.internal.link.OpenPrerequisiteIntegrationTests",
+		"dev.workhorse.internal.durable.EffectGroupsIntegrationTests",
+		"dev.workhorse.internal.operations.bulk.SharedStatementsIntegrationTests",
 		"dev.workhorse.internal.operations.bulk.ErasureReachIntegrationTests" })
 @SelectMethod(typeName = "dev.workhorse.internal.worker.claim.ClaimFewJobsIntegrationTests",
 		name = "takesTheSameJobsAsTheGeneralClaim")
