@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
 /**
- * What one caller sees on an idle node, as medians in milliseconds.
+ * The median times of one caller on an idle node, in milliseconds.
  *
  * @param added how much longer a transaction takes with a job than without
  * @param startInTransaction from the beginning of that transaction to the job's start
