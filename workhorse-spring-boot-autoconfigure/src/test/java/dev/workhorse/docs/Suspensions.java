@@ -34,12 +34,12 @@ class Suspensions {
 	}
 
 	void suspend(String tenant) {
-		this.jdbc.update("insert into suspension (tenant) values (?) on conflict do nothing", tenant);
+		this.jdbc.update("insert into public.suspension (tenant) values (?) on conflict do nothing", tenant);
 	}
 
 	@Transactional
 	void reinstate(String tenant) {
-		this.jdbc.update("delete from suspension where tenant = ?", tenant);
+		this.jdbc.update("delete from public.suspension where tenant = ?", tenant);
 		for (PartPause pause : this.pauses.list()) {
 			if (tenant.equals(pause.part().concurrencyKey())) {
 				this.pauses.resume(pause.part(), AUDIT);
@@ -51,7 +51,7 @@ class Suspensions {
 	void postponeIfSuspended(JobContext job) {
 		String tenant = job.concurrencyKey();
 		// the lock makes reinstate wait, so that it finds the pause below
-		String find = "select tenant from suspension where tenant = ? for share";
+		String find = "select tenant from public.suspension where tenant = ? for share";
 		if (tenant == null || this.jdbc.queryForList(find, tenant).isEmpty()) {
 			return;
 		}

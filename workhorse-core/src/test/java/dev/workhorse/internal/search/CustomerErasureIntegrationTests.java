@@ -11,6 +11,7 @@ import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.HandlerRetention;
+import dev.workhorse.handler.Subscription;
 import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
@@ -53,6 +54,28 @@ class CustomerErasureIntegrationTests extends AbstractStoreTests {
 		assertThat(this.jobs.erase(ACME, ADA).recurringJobs().items()).containsExactly("digest-acme");
 		assertThat(List.of(hers, other)).map(this::state).containsExactly(JobState.CANCELLED, JobState.SCHEDULED);
 		assertThat(this.jobs.stream(ACME)).isEmpty();
+	}
+
+	@Test
+	void doesNotNameAScheduleThatHasPassedToAnotherCustomer() {
+		this.node.recurringJobs().put("moved", "work", "x", Recurrence.every(HOUR).concurrencyKey("acme"));
+		runOccurrence("moved");
+		this.node.recurringJobs().put("moved", "work", "y", Recurrence.every(HOUR).concurrencyKey("globex"));
+		BulkProgress erased = this.jobs.erase(ACME, ADA);
+		assertThat(erased.applied()).isOne();
+		assertThat(erased.recurringJobs().items()).isEmpty();
+	}
+
+	@Test
+	void secondErasureReachesAnEventThatWasNotDispatchedAtTheFirst() {
+		handle(HandlerDefinition.of("subscriber", Booked.class, (payload, job) -> null)
+			.subscribedTo(Subscription.to("paid")));
+		this.node.start();
+		this.node.conductor().emit("paid", new Booked("acme"));
+		assertThat(this.jobs.erase(ACME, ADA).applied()).isZero();
+		runDue();
+		assertThat(this.jobs.erase(ACME, ADA).applied()).isOne();
+		assertThat(database.count("event where payload <> 'null'")).isZero();
 	}
 
 	@Test
