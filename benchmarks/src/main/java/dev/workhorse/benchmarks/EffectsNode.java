@@ -13,7 +13,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
  */
 public final class EffectsNode {
 
-	private static final List<Row> ROWS = List.of(new Row(100, 100_000), new Row(25, 1_000_000));
+	/** Only the effects of the first row are small enough to share commits. */
+	private static final List<Row> ROWS = List.of(new Row(100, 8_000), new Row(100, 100_000), new Row(25, 1_000_000));
 
 	private EffectsNode() {
 	}
