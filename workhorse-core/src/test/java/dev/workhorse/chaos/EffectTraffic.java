@@ -35,8 +35,10 @@ import static org.assertj.core.api.Assertions.linesOf;
  */
 final class EffectTraffic implements Traffic {
 
+	private static final UUID BAD_VALUE = new UUID(0, 0);
+
 	static final String REFUSAL = "alter table workhorse.checkpoint add check (value #>> '{}' <> '%s');"
-		.formatted(new UUID(0, 0));
+		.formatted(BAD_VALUE);
 
 	private static final int BURST = 4;
 
@@ -77,7 +79,7 @@ final class EffectTraffic implements Traffic {
 		return List.of(node.handler(PLAIN, (work, job) -> fulfil(node, work, job)),
 				node.handler(OWN_TRANSACTION, (work, job) -> own.execute((status) -> fulfil(node, work, job))),
 				node.handler(TRANSACTIONAL, (work, job) -> fulfil(node, work, job)).inTransaction(),
-				node.handler(REFUSED, (work, job) -> storeRefusedValue(job)).inTransaction());
+				node.handler(REFUSED, (work, job) -> storeRefusedValue(node, work, job)).inTransaction());
 	}
 
 	private static UUID fulfil(Node node, Work work, JobContext job) {
@@ -92,12 +94,12 @@ final class EffectTraffic implements Traffic {
 	}
 
 	// As a dead letter, the job would be redriven without end.
-	private static Object storeRefusedValue(JobContext job) {
+	private static UUID storeRefusedValue(Node node, Work work, JobContext job) {
 		try {
-			return job.effect("reserve", UUID.class, () -> new UUID(0, 0));
+			return job.effect("reserve", UUID.class, () -> BAD_VALUE);
 		}
 		catch (PermanentFailureException ex) {
-			return "refused";
+			return node.run(work, job);
 		}
 	}
 
@@ -147,8 +149,8 @@ final class EffectTraffic implements Traffic {
 				select job.id::text
 				from workhorse.job
 				join workhorse.job_outcome on job_id = job.id
-				where type = ? and result <> '"refused"'
-				""", REFUSED);
+				where type = ? and result #>> '{}' = ?
+				""", REFUSED, BAD_VALUE.toString());
 		String[] lines = this.files.stream().flatMap((file) -> linesOf(file).stream()).toArray(String[]::new);
 		assertThat(lines).as("calls of effects").isNotEmpty();
 		evidence.check("a handler gets past an effect only once its value is stored", NOT_STORED, lines, "used");
