@@ -21,6 +21,10 @@ public record Advice(NextStep kind, String facts, String step, String more) {
 		return new Advice(this.kind, this.facts, this.step + " " + other.step, this.more);
 	}
 
+	Advice after(Advice first) {
+		return new Advice(this.kind, this.facts, first.step + " " + this.step, this.more);
+	}
+
 	String text() {
 		return String.join(" ", this.facts, this.step, this.more).strip();
 	}

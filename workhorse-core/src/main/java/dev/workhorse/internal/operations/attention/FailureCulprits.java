@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
-import dev.workhorse.handler.ChildFailedException;
 import dev.workhorse.internal.operations.attention.Culprit.Dimension;
 import dev.workhorse.internal.operations.attention.Culprit.Measure;
 import dev.workhorse.internal.operations.shares.JobShares;
@@ -91,8 +90,7 @@ final class FailureCulprits {
 
 	// The child is the cause, and has an issue of its own.
 	private static boolean failsAtAChild(Finding finding) {
-		return ChildFailedException.class.getName()
-			.equals(finding.issue().details(ErrorGroup.class).orElseThrow().errorType());
+		return FailureIssues.failsAtAChild(finding.issue().details(ErrorGroup.class).orElseThrow());
 	}
 
 	private void explainHangs(List<Finding> issues, BiConsumer<Finding, Finding> replace) {

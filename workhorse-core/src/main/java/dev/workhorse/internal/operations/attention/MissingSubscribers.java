@@ -36,7 +36,13 @@ final class MissingSubscribers {
 			return Optional
 				.of(NextStep.SUBSCRIPTION_ENDED.advice().because("It no longer subscribes to " + describe(all)));
 		}
-		return Optional.of(NextStep.SUBSCRIBER_GONE.advice().because("It still subscribes to " + describe(active)));
+		Advice advice = NextStep.SUBSCRIBER_GONE.advice().because("It still subscribes to " + describe(active));
+		List<String> lastOf = active.stream()
+			.filter((own) -> otherSubscribers(own).isEmpty())
+			.map((own) -> "'" + own.event() + "'")
+			.toList();
+		return Optional
+			.of((lastOf.isEmpty()) ? advice : advice.after(NextStep.LAST_SUBSCRIPTION.advice(firstFew(lastOf))));
 	}
 
 	private String describe(List<DeclaredSubscription> ofType) {
@@ -44,13 +50,17 @@ final class MissingSubscribers {
 	}
 
 	private String eventWithOtherSubscribers(DeclaredSubscription own) {
-		List<String> others = this.subscriptions.stream()
+		List<String> others = otherSubscribers(own);
+		return "'%s' (other subscribers: %s)".formatted(own.event(), (others.isEmpty()) ? "none" : firstFew(others));
+	}
+
+	private List<String> otherSubscribers(DeclaredSubscription own) {
+		return this.subscriptions.stream()
 			.filter((each) -> each.event().equals(own.event()) && !each.equals(own) && each.endedAt() == null)
 			// The newest is the most likely successor.
 			.sorted(Comparator.comparing(DeclaredSubscription::declaredAt).reversed())
 			.map(DeclaredSubscription::type)
 			.toList();
-		return "'%s' (other subscribers: %s)".formatted(own.event(), (others.isEmpty()) ? "none" : firstFew(others));
 	}
 
 	private static String firstFew(List<String> names) {

@@ -39,6 +39,10 @@ class NextStepTests {
 
 	private static final Path WITH_BACKLOGS = WITH_RESTARTS.resolveSibling("BacklogsIntegrationTests.java");
 
+	private static final Path WITH_CHILDREN = WITH_RESTARTS.resolveSibling("FailedChildrenIntegrationTests.java");
+
+	private static final Path WITH_TRIGGERS = WITH_RESTARTS.resolveSibling("LastSubscriberIntegrationTests.java");
+
 	private static final Path WITH_STORES = Path
 		.of("src/test/java/dev/workhorse/stores/SeveralStoresIntegrationTests.java");
 
@@ -48,7 +52,8 @@ class NextStepTests {
 				+ Files.readString(HANGING_IN_A_BROWSER) + Files.readString(WITH_RESTARTS)
 				+ Files.readString(WITH_CRASHES) + Files.readString(WITH_EVENTS) + Files.readString(WITH_PAUSED_PARTS)
 				+ Files.readString(WITH_CULPRITS) + Files.readString(WITH_TIMEOUTS) + Files.readString(WITH_STORES)
-				+ Files.readString(WITH_BACKLOGS) + Files.readString(WITH_SUBSCRIBERS);
+				+ Files.readString(WITH_BACKLOGS) + Files.readString(WITH_SUBSCRIBERS) + Files.readString(WITH_CHILDREN)
+				+ Files.readString(WITH_TRIGGERS);
 		assertThat(NextStep.values()).as("steps that no test follows")
 			.filteredOn((step) -> step != NextStep.OF_APPLICATION)
 			.filteredOn((step) -> !Pattern.compile("(NextStep\\.|, )" + step.name() + "\\b").matcher(tests).find())
