@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Jobs that share a statement of a bulk action end as if each had its own. The clock
- * runs.
+ * runs, unless a test freezes it.
  */
 class SharedStatementsIntegrationTests extends AbstractStoreTests {
 
@@ -55,6 +55,18 @@ class SharedStatementsIntegrationTests extends AbstractStoreTests {
 		UUID id = this.jobs.prepareBulk(action, JobSearch.of(JobFilter.all().ofType("work"))).id();
 		assertThat(this.jobs.completeBulk(id, ADA).applied()).isEqualTo(450);
 		assertThat(queueOrder()).isEqualTo(before);
+	}
+
+	// Applications test with such a clock, so offsets must not keep the order.
+	@Test
+	void runNowUnderAFrozenClockMakesEveryJobDueAtThatTime() {
+		Instant now = database.clock().now();
+		database.clock().freezeAt(now);
+		UUID[] selected = Stream.generate(() -> enqueue("work", LATER.concurrencyKey("ada")))
+			.limit(3)
+			.toArray(UUID[]::new);
+		apply(BulkAction.runNow(), selected);
+		assertThat(selected).extracting(database::runAt).containsOnly(now);
 	}
 
 	@ParameterizedTest
