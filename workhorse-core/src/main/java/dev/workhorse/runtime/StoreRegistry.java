@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import javax.sql.DataSource;
 
+import dev.workhorse.JobStoreException;
 import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.internal.setup.SetupWarning;
 import dev.workhorse.internal.setup.SetupWarnings;
@@ -86,6 +87,26 @@ final class StoreRegistry {
 	void refresh(JobStores declaration) {
 		long listing = this.lastListingNumber.incrementAndGet();
 		applyListing(listing, StoreListing.of(declaration.all(), this.settings));
+	}
+
+	/**
+	 * Read the application's list again for a store that is not open.
+	 * @return {@code null} if the list does not have it
+	 */
+	@Nullable ServedStore refreshAndFind(JobStores declaration, String name) {
+		long listing = this.lastListingNumber.incrementAndGet();
+		StoreListing declared = StoreListing.of(declaration.all(), this.settings);
+		synchronized (this) {
+			applyListing(listing, declared);
+			ServedStore store = find(name);
+			if (store == null && this.stopping
+					&& declared.stores().stream().map(JobStore::name).anyMatch(name::equals)) {
+				throw new JobStoreException(
+						"Job store '%s' cannot be opened while this node is stopping; try again later".formatted(name),
+						null);
+			}
+			return store;
+		}
 	}
 
 	/**
@@ -174,10 +195,12 @@ final class StoreRegistry {
 			all().forEach((store) -> close(store, grace));
 		}
 		awaitClosed();
-		synchronized (this) {
-			this.stopping = false;
-			this.stopped = true;
-		}
+		markStopped();
+	}
+
+	private synchronized void markStopped() {
+		this.stopping = false;
+		this.stopped = true;
 	}
 
 	private void close(ServedStore store, Duration grace) {
@@ -214,6 +237,9 @@ final class StoreRegistry {
 			// Clear the job stores only after the last one has stopped, because until
 			// then a running handler could still enqueue in any of them.
 			this.storesByName.clear();
+			// Let requests reopen their stores at once, because closing a pool takes
+			// time.
+			markStopped();
 		}
 		this.locations.release(store);
 		List<StoreDatabase> unused = new ArrayList<>(this.databases.values());

@@ -22,6 +22,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import javax.sql.DataSource;
+
 import com.example.mail.Provider;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.CoreDatabase;
@@ -317,6 +319,54 @@ class SeveralStoresIntegrationTests {
 		enqueue(node, "a");
 		node.start();
 		awaitRuns("job in b", "job in a");
+	}
+
+	@Test
+	void enqueueWorksWhileAStoppingNodeClosesItsPools() {
+		CompletableFuture<Void> closing = new CompletableFuture<>();
+		class Pool extends DelegatingDataSource implements AutoCloseable {
+
+			Pool(DataSource target) {
+				super(target);
+			}
+
+			@Override
+			public void close() {
+				closing.complete(null);
+			}
+
+		}
+		Workhorse node = start(this.tenants.builder().workerPools(Pool::new));
+		CompletableFuture<UUID> job = closing.thenApply((none) -> enqueue(node, "b"));
+		node.stop(Duration.ZERO);
+		assertThat(job).isDone();
+		assertThat(second.jobs().find(job.join())).isPresent();
+	}
+
+	@Test
+	void stoppingNodeTellsANewStoreFromAnUnknownOne() {
+		JobStore added = this.tenants.stores.remove("c");
+		CompletableFuture<String> answer = new CompletableFuture<>();
+		Workhorse node = start(
+				this.tenants.builder().handler(HandlerDefinition.of(this.type, String.class, (payload, job) -> {
+					this.ran.add(payload);
+					return answer.get();
+				})));
+		enqueue(node, "a");
+		awaitRuns("job");
+		try (Logs logs = new Logs()) {
+			CompletableFuture<Void> stop = CompletableFuture.runAsync(() -> node.stop(MINUTE));
+			Polling.await("the grace period").until(() -> !logs.containing("Waiting up to").isEmpty());
+			this.tenants.stores.put("c", added);
+			assertThatExceptionOfType(JobStoreException.class).isThrownBy(() -> enqueue(node, "c"))
+				.withMessageContaining("'c' cannot be opened while this node is stopping");
+			assertThatExceptionOfType(JobStoreException.class).isThrownBy(() -> enqueue(node, "x"))
+				.withMessageContaining("no job store 'x'");
+			assertThat(stop).isNotDone();
+		}
+		finally {
+			answer.complete("done");
+		}
 	}
 
 	@Test
