@@ -70,18 +70,21 @@ public final class UnjoinedTransactions {
 		if (TransactionSynchronizationManager.getSynchronizations().contains(HIDDEN_CONNECTION)) {
 			warn(HAND_BUILT_JPA);
 		}
-		Set<String> names = this.guard.storeDatabaseNames();
-		if (names.isEmpty()) {
-			// Keep each DataSource's one check until the job database is identified.
-			return;
-		}
 		Map.copyOf(TransactionSynchronizationManager.getResourceMap()).forEach((dataSource, resource) -> {
-			if (resource instanceof ConnectionHolder holder && isWritableTransaction(dataSource, holder)
-					&& this.checkedDataSources.add(dataSource)
-					&& databaseName(holder).filter(names::contains).isPresent()) {
-				warn(OTHER_DATA_SOURCE);
+			if (resource instanceof ConnectionHolder holder && !this.checkedDataSources.contains(dataSource)
+					&& isWritableTransaction(dataSource, holder)) {
+				checkDataSource(dataSource, holder);
 			}
 		});
+	}
+
+	private void checkDataSource(Object dataSource, ConnectionHolder holder) {
+		Set<String> names = this.guard.storeDatabaseNames();
+		// Keep each DataSource's one check until the job database is identified.
+		if (!names.isEmpty() && this.checkedDataSources.add(dataSource)
+				&& databaseName(holder).filter(names::contains).isPresent()) {
+			warn(OTHER_DATA_SOURCE);
+		}
 	}
 
 	// The host does not count, because one server can have many addresses. Sends no
