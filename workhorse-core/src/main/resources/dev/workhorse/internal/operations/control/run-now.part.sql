@@ -4,7 +4,7 @@
 -- key expires. The job keeps the expired key, so that the next request with the key still finds it. The job of that
 -- request then runs after this job, or is recorded as its replacement.
 -- Returns each job that was changed, with its queue. It also returns each busy job, which is locked or has just
--- changed. The caller must lock that job and try again.
+-- changed, without a queue. The caller must lock that job and try again.
 -- Expects given (id).
 run as materialized (
   -- Read the clock for each job, so that the jobs become due in the given order.
@@ -56,10 +56,10 @@ event as (
   select moved.job_id, moved.at, 'run-now', cast(:details as jsonb)
   from moved
 )
-select moved.job_id as id, moved.queue, false as busy
+select moved.job_id as id, moved.queue
 from moved
 union all
-select given.id, null, true
+select given.id, null
 from given
 where given.id not in (select job_id from run)
   and (select true from workhorse.job_run where job_id = given.id)
