@@ -37,8 +37,8 @@ final class EffectGroups {
 	 * Whether an effect stores a step's value that is small enough for a group.
 	 */
 	static boolean canInclude(Effect effect) {
-		return effect.values().hasValue("value")
-				&& String.valueOf(effect.values().getValue("value")).length() <= MAX_VALUE_LENGTH;
+		Step step = effect.step();
+		return step != null && String.valueOf(step.value()).length() <= MAX_VALUE_LENGTH;
 	}
 
 	/**

@@ -10,5 +10,6 @@ with held as (
     and job_run.fence = :fence
     and job_run.worker is not null
   for key share
-)
+),
+\ir new-checkpoint.part.sql
 \ir insert-checkpoint.part.sql

@@ -5,6 +5,7 @@
 -- Indexes: job_run_pk, checkpoint_pk.
 with
 \ir lock-run.part.sql
+\ir new-checkpoint.part.sql,
 inserted as (
   \ir insert-checkpoint.part.sql
 )

@@ -14,10 +14,10 @@ with held as materialized (
     for key share skip locked
   )
 ),
+new_checkpoint as not materialized (
+  select job_id, name, seq, cast(value as jsonb) as value, value_text from held
+),
 inserted as (
-  insert into workhorse.checkpoint (job_id, name, seq, value, value_text, stored_at)
-  select held.job_id, held.name, held.seq, cast(held.value as jsonb), held.value_text, workhorse.clock()
-  from held
-  on conflict (job_id, name) do nothing
+  \ir insert-checkpoint.part.sql
 )
 select held.place from held

@@ -1,6 +1,6 @@
--- Stores the value of a checkpoint, unless one of that name exists.
--- Expects held (job_id), which has a row if the attempt still has its lease.
+-- Stores the value of each checkpoint, unless its job has one of that name.
+-- Expects new_checkpoint (job_id, name, seq, value, value_text), with rows only for attempts that have their lease.
 insert into workhorse.checkpoint (job_id, name, seq, value, value_text, stored_at)
-select held.job_id, :name, :seq, cast(:value as jsonb), cast(:value_text as text), workhorse.clock()
-from held
+select job_id, name, seq, value, value_text, workhorse.clock()
+from new_checkpoint
 on conflict (job_id, name) do nothing

@@ -6,6 +6,7 @@ with held as materialized (
   select cast(:job_id as uuid) as job_id
   where workhorse.may_write_step(:job_id, :fence)
 ),
+\ir new-checkpoint.part.sql,
 stored as (
   \ir insert-checkpoint.part.sql
 )

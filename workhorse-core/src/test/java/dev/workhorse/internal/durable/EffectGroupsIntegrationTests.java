@@ -141,8 +141,8 @@ class EffectGroupsIntegrationTests {
 	 */
 	private Future<?> store(Lease lease, String value) {
 		int waiting = this.thread.getQueue().size();
-		Effect effect = new Effect("charge", COMMIT_EFFECT,
-				Step.checkpoint("charge", 1, value).values(lease, Map.class));
+		Step step = Step.checkpoint("charge", 1, value);
+		Effect effect = new Effect("charge", COMMIT_EFFECT, step.values(lease, Map.class), step);
 		Future<?> stored = this.handlers.submit(() -> {
 			assertThat(this.writer.store(effect, () -> false, (cause) -> true)).isNull();
 			return assertThat(storedValues(lease)).containsExactly(value);
