@@ -93,7 +93,8 @@ final class EffectTraffic implements Traffic {
 		return node.run(work, job);
 	}
 
-	// As a dead letter, the job would be redriven without end.
+	// As a dead letter, the job would be redriven without end. If the effect does not
+	// fail, the result names no run, which Evidence.checkRuns reports.
 	private static UUID storeRefusedValue(Node node, Work work, JobContext job) {
 		try {
 			return job.effect("reserve", UUID.class, () -> BAD_VALUE);
@@ -145,12 +146,6 @@ final class EffectTraffic implements Traffic {
 	public void check(Evidence evidence) {
 		TYPES.forEach(evidence::checkRequests);
 		evidence.checkRequestsThatMayFail(REFUSED);
-		evidence.check("a refused value fails its effect", """
-				select job.id::text
-				from workhorse.job
-				join workhorse.job_outcome on job_id = job.id
-				where type = ? and result #>> '{}' = ?
-				""", REFUSED, BAD_VALUE.toString());
 		String[] lines = this.files.stream().flatMap((file) -> linesOf(file).stream()).toArray(String[]::new);
 		assertThat(lines).as("calls of effects").isNotEmpty();
 		evidence.check("a handler gets past an effect only once its value is stored", NOT_STORED, lines, "used");
