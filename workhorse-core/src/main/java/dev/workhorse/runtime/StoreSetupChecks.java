@@ -42,7 +42,7 @@ final class StoreSetupChecks {
 	synchronized void prepare(NodeWorker node) {
 		MovedSchedules schedules = new MovedSchedules(this.components.workerJdbc,
 				TypeDefaults.queuesByType(node.handlers().values(), this.configuration.placeholderResolver),
-				this::liveWorkers, this.warnings);
+				TypeDefaults.typesWithOpenQueue(node.handlers().values()), this::liveWorkers, this.warnings);
 		// A web node may be deployed long before the workers, so it cannot judge them.
 		UnservedQueues queues = new UnservedQueues(
 				(this.configuration.workerEnabled) ? queuesLeftToOthers(node) : Map.of(), this::liveWorkers,

@@ -85,6 +85,39 @@ class StoreSetupChecksIntegrationTests {
 		assertThat(storedWarnings()).isEmpty();
 	}
 
+	static List<Arguments> subclassesWithTheirOwnQueue() {
+		return List.of(Arguments.of(Invoice.class, new UrgentInvoice()),
+				Arguments.of(Billable.class, new UrgentBillable(7)),
+				Arguments.of(SealedBillable.class, new UrgentSealedBillable(7)),
+				Arguments.of(SealedAboveOpen.class, new UrgentBelowOpen(7)));
+	}
+
+	@ParameterizedTest
+	@MethodSource("subclassesWithTheirOwnQueue")
+	void subclassWithItsOwnQueueDoesNotWarn(Class<?> handled, Object payload) {
+		put(payload);
+		check(startRelease(handled));
+		assertThat(storedQueue()).isEqualTo("urgent");
+		assertThat(loggedWarnings()).isEmpty();
+	}
+
+	@Test
+	void movedSealedTypeWarnsIfAllItsSubclassesInheritTheQueue() {
+		put(new InInvoices(7));
+		startRelease(OneQueue.class);
+		assertThat(storedWarnings()).hasSize(1);
+	}
+
+	@Test
+	void scheduleWithoutAPayloadWarnsAlthoughItsTypeMayHaveSubclasses() {
+		put(null);
+		Workhorse node = startRelease(Invoice.class);
+		assertThat(storedWarnings()).hasSize(1);
+		node.recurringJobs().put("invoice-acme", "invoice", null, MONTHLY);
+		check(node);
+		assertThat(storedWarnings()).isEmpty();
+	}
+
 	@Test
 	void pausedScheduleWarnsToo() {
 		put(new InBilling(7));
@@ -219,6 +252,57 @@ class StoreSetupChecksIntegrationTests {
 
 	@JobType(value = "invoice", queue = "invoices")
 	record InInvoices(int customer) {
+	}
+
+	@JobType(value = "invoice", queue = "billing")
+	static class Invoice {
+
+		public int customer = 7;
+
+	}
+
+	@JobType(value = "invoice", queue = "urgent")
+	static class UrgentInvoice extends Invoice {
+
+	}
+
+	@JobType("invoice")
+	interface Billable {
+
+	}
+
+	@JobType(value = "invoice", queue = "urgent")
+	record UrgentBillable(int customer) implements Billable {
+	}
+
+	@JobType(value = "invoice", queue = "billing")
+	sealed interface SealedBillable {
+
+	}
+
+	@JobType(value = "invoice", queue = "urgent")
+	record UrgentSealedBillable(int customer) implements SealedBillable {
+	}
+
+	@JobType(value = "invoice", queue = "billing")
+	sealed interface SealedAboveOpen {
+
+	}
+
+	non-sealed interface Open extends SealedAboveOpen {
+
+	}
+
+	@JobType(value = "invoice", queue = "urgent")
+	record UrgentBelowOpen(int customer) implements Open {
+	}
+
+	@JobType(value = "invoice", queue = "billing")
+	sealed interface OneQueue {
+
+	}
+
+	record InOneQueue(int customer) implements OneQueue {
 	}
 
 }

@@ -2,6 +2,7 @@ package dev.workhorse.internal.recurring;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 
@@ -29,6 +30,9 @@ public final class MovedSchedules {
 
 	private final Map<String, String> queuesByType;
 
+	/** The types for which a subclass of the payload may declare another queue. */
+	private final Set<String> openTypes;
+
 	private final Supplier<List<WorkerNode>> liveWorkers;
 
 	private final SetupWarnings warnings;
@@ -37,10 +41,11 @@ public final class MovedSchedules {
 
 	private boolean done;
 
-	public MovedSchedules(SchemaJdbc jdbc, Map<String, String> queuesByType, Supplier<List<WorkerNode>> liveWorkers,
-			SetupWarnings warnings) {
+	public MovedSchedules(SchemaJdbc jdbc, Map<String, String> queuesByType, Set<String> openTypes,
+			Supplier<List<WorkerNode>> liveWorkers, SetupWarnings warnings) {
 		this.jdbc = jdbc;
 		this.queuesByType = queuesByType;
+		this.openTypes = openTypes;
 		this.liveWorkers = liveWorkers;
 		this.warnings = warnings;
 		this.done = queuesByType.isEmpty();
@@ -51,7 +56,8 @@ public final class MovedSchedules {
 			return;
 		}
 		MapSqlParameterSource values = new MapSqlParameterSource("types", SqlArrays.text(this.queuesByType.keySet()))
-			.addValue("queues", SqlArrays.text(this.queuesByType.values()));
+			.addValue("queues", SqlArrays.text(this.queuesByType.values()))
+			.addValue("open_types", SqlArrays.text(this.openTypes));
 		List<Moved> moved = this.jdbc.query(FIND_MOVED_SCHEDULES, values,
 				(row, index) -> new Moved(row.getString("type"), row.getString("queue"), row.getString("first_name")));
 		this.warnings.retainOnly(SetupWarning.MOVED_QUEUE, moved.stream().map(Moved::subject).toList());
