@@ -155,7 +155,16 @@ public final class PayloadType {
 			return this.ttl;
 		}
 		String text = placeholders.apply(this.ttlWithPlaceholder);
-		return (!text.isEmpty()) ? parseTtl(text) : null;
+		try {
+			return (!text.isEmpty()) ? parseTtl(text) : null;
+		}
+		catch (InvalidRequestException ex) {
+			throw withSource(ex, this.ttlWithPlaceholder);
+		}
+	}
+
+	private static InvalidRequestException withSource(InvalidRequestException ex, String written) {
+		return new InvalidRequestException(ex.field(), ex.bound(), "%s (from \"%s\")".formatted(ex.found(), written));
 	}
 
 	/**
@@ -186,7 +195,12 @@ public final class PayloadType {
 				throw new InvalidRequestException(field, "resolvable", "'" + this.queue + "'");
 			}
 		}
-		return (!name.isEmpty()) ? Bounds.name(field, name) : null;
+		try {
+			return (!name.isEmpty()) ? Bounds.name(field, name) : null;
+		}
+		catch (InvalidRequestException ex) {
+			throw (hasPlaceholder(this.queue)) ? withSource(ex, this.queue) : ex;
+		}
 	}
 
 	/**

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 import dev.workhorse.Bounds;
+import dev.workhorse.InvalidRequestException;
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import dev.workhorse.autoconfigure.internal.time.TimeText;
 import dev.workhorse.handler.HandlerDefinition;
@@ -32,26 +33,37 @@ final class JobHandlerRecurrences {
 	HandlerDefinition addRecurringJobsTo(HandlerDefinition definition, Method method, JobHandlerMethod handler) {
 		HandlerDefinition recurring = definition;
 		for (Recurring written : AnnotatedElementUtils.findMergedRepeatableAnnotations(method, Recurring.class)) {
-			Recurring annotation = this.annotationValues.resolve(written, Recurring.class);
-			List<String> timetables = Stream.of(annotation.cron(), annotation.every(), annotation.fixedDelay())
-				.filter(StringUtils::hasText)
-				.map(String::strip)
-				.toList();
-			if (timetables.size() != 1) {
-				throw new StartupException(
-						handler + " needs exactly one of 'cron', 'every' and 'fixedDelay' in @Recurring",
-						"set one of them, for example @Recurring(cron = \"0 0 6 * * *\")", null);
+			try {
+				recurring = addRecurringJobTo(recurring, written, handler);
 			}
-			if (handler.requiresPayload()) {
-				throw new StartupException(handler + " requires a payload, but @Recurring provides none",
-						"leave the payload out, or annotate it with @Nullable", null);
-			}
-			if (!timetables.get(0).equals(DISABLED_SCHEDULE)) {
-				String name = annotation.name().strip();
-				recurring = recurring.recurring((name.isEmpty()) ? definition.type() : name, recurrence(annotation));
+			catch (InvalidRequestException ex) {
+				throw AttributeSource.of(ex, written).explain(handler, ex);
 			}
 		}
 		return recurring;
+	}
+
+	private HandlerDefinition addRecurringJobTo(HandlerDefinition definition, Recurring written,
+			JobHandlerMethod handler) {
+		Recurring annotation = this.annotationValues.resolve(written, Recurring.class);
+		List<String> timetables = Stream.of(annotation.cron(), annotation.every(), annotation.fixedDelay())
+			.filter(StringUtils::hasText)
+			.map(String::strip)
+			.toList();
+		if (timetables.size() != 1) {
+			throw AttributeSource.of(List.of("cron", "every", "fixedDelay"), written)
+				.explain(handler + " needs exactly one of 'cron', 'every' and 'fixedDelay' in @Recurring",
+						"set one of them, for example @Recurring(cron = \"0 0 6 * * *\")");
+		}
+		if (handler.requiresPayload()) {
+			throw new StartupException(handler + " requires a payload, but @Recurring provides none",
+					"leave the payload out, or annotate it with @Nullable", null);
+		}
+		if (timetables.get(0).equals(DISABLED_SCHEDULE)) {
+			return definition;
+		}
+		String name = annotation.name().strip();
+		return definition.recurring((name.isEmpty()) ? definition.type() : name, recurrence(annotation));
 	}
 
 	private Recurrence recurrence(Recurring annotation) {
