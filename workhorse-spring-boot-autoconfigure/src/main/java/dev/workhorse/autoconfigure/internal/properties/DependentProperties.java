@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -62,7 +63,9 @@ final class DependentProperties {
 
 	private <T> boolean isSetTo(ConfigurationPropertyName name, Class<T> type, Predicate<T> condition) {
 		try {
-			return this.binder.bind(name, Bindable.of(type)).map(condition::test).orElseGet(() -> false);
+			return this.binder.bind(name, Bindable.of(type), new DurationBindHandler(BindHandler.DEFAULT))
+				.map(condition::test)
+				.orElseGet(() -> false);
 		}
 		catch (BindException ex) {
 			// Ignore an invalid value here; the properties class reports it when it is

@@ -90,10 +90,7 @@ public final class PropertyBounds {
 		}
 		catch (InvalidRequestException ex) {
 			String property = DataObjectPropertyName.toDashedForm(ex.field());
-			InvalidConfigurationPropertyValueException invalid = violation(
-					"workhorse.worker.queues." + name + "." + property, ex.found(), ex.bound());
-			invalid.initCause(ex);
-			throw invalid;
+			throw violation("workhorse.worker.queues." + name + "." + property, ex.found(), ex.bound());
 		}
 	}
 
@@ -105,10 +102,7 @@ public final class PropertyBounds {
 		if (property == null) {
 			return ex;
 		}
-		InvalidConfigurationPropertyValueException invalid = violation(property.name(),
-				property.value().apply(this.properties), ex.bound());
-		invalid.initCause(ex);
-		return invalid;
+		return violation(property.name(), property.value().apply(this.properties), ex.bound());
 	}
 
 	public static InvalidConfigurationPropertyValueException violation(String property, @Nullable Object value,

@@ -99,6 +99,13 @@ class StartupFailureTests {
 	}
 
 	@Test
+	void propertyThatIsNoDurationIsExplained(CapturedOutput output) {
+		assertStartFails(Application.class, "workhorse.worker.execution-timeout=1.5h", "workhorse.schema.mode=none");
+		assertThat(explanation(output)).contains("workhorse.worker.execution-timeout", "1.5h",
+				"a duration such as 15m, 90d or PT1H");
+	}
+
+	@Test
 	void severalDataSourcesAreExplained(CapturedOutput output) {
 		assertStartFails(TwoDataSources.class, "workhorse.schema.mode=none");
 		assertThat(explanation(output)).contains("Workhorse needs one DataSource, but there are several")

@@ -1,0 +1,115 @@
+package dev.workhorse.autoconfigure.internal.properties;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.testsupport.TestDatabase;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.mock.env.MockEnvironment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for the spellings of durations in properties.
+ */
+class DurationPropertiesIntegrationTests {
+
+	@AutoClose
+	private static final TestDatabase database = TestJobStore.migratedDatabase();
+
+	private final ApplicationContextRunner application = TestJobStore.application(database)
+		.withPropertyValues("workhorse.worker.enabled=false");
+
+	static Stream<ConfigurationPropertyName> durationProperties() {
+		return new KnownProperties(List.of()).durationPropertyNames().stream();
+	}
+
+	@ParameterizedTest
+	@MethodSource("durationProperties")
+	void everyDurationTakesSeveralUnits(ConfigurationPropertyName name) {
+		Binder binder = new Binder(new MapConfigurationPropertySource(Map.of(name.toString(), "1h30m")));
+		assertThat(binder.bind(name, Bindable.of(Duration.class), new DurationBindHandler(BindHandler.DEFAULT)).get())
+			.hasMinutes(90);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1h30m, PT90M", "1h 30m, PT90M", "'${elsewhere}', PT36H", "15m, PT15M", "90d, P90D", "PT1H, PT1H",
+			"250, PT0.25S", "1500us, PT0.0015S" })
+	void applicationStartsWithTheDuration(String text, Duration expected) {
+		this.application
+			.withPropertyValues("elsewhere=1d12h", "workhorse.worker.execution-timeout=" + text,
+					"workhorse.worker.queues.mail.rate-limit=1", "workhorse.worker.queues.mail.rate-period=" + text)
+			.run((context) -> {
+				WorkhorseProperties.Worker worker = context.getBean(WorkhorseProperties.class).worker();
+				assertThat(worker.executionTimeout()).isEqualTo(expected);
+				assertThat(worker.queues().get("mail").ratePeriod()).isEqualTo(expected);
+			});
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "1.5h", "2w", "90 minutes", "1h30", "30m1h", "999999999999999999d",
+			"999999999999999999d1h", "${missing}" })
+	void otherTextIsRefusedWithSpellingsThatWork(String text) {
+		this.application.withPropertyValues("workhorse.worker.execution-timeout=" + text)
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContainingAll("workhorse.worker.execution-timeout", text, "such as 15m, 90d or PT1H"));
+	}
+
+	@Test
+	void boundsApplyToSeveralUnitsToo() {
+		this.application.withPropertyValues("workhorse.worker.execution-timeout=365d1s")
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContaining("'workhorse.worker.execution-timeout' must be 1 ms to 365 days"));
+		this.application
+			.withPropertyValues("workhorse.worker.queues.mail.rate-limit=1",
+					"workhorse.worker.queues.mail.rate-period=365d1s")
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContaining("'workhorse.worker.queues.mail.rate-period' must be 1 ms to 365 days"));
+	}
+
+	@Test
+	void periodWithSeveralUnitsNeedsALimitToo() {
+		MockEnvironment environment = new MockEnvironment().withProperty("workhorse.worker.queues.mail.rate-period",
+				"1h30m");
+		assertThat(new PropertyCheck(environment).run().toString()).contains("rate-period' has no effect");
+	}
+
+	@Test
+	void otherPropertiesAreLeftToSpringBoot() {
+		this.application.withUserConfiguration(Shop.class)
+			.withPropertyValues("shop.timeout=1h30m")
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContaining("not a valid duration"));
+		this.application.withPropertyValues("workhorse.worker.connections=1h30m")
+			.run((context) -> assertThat(context).getFailure().rootCause().isInstanceOf(NumberFormatException.class));
+	}
+
+	@ConfigurationProperties("shop")
+	record ShopProperties(Duration timeout) {
+	}
+
+	@EnableConfigurationProperties(ShopProperties.class)
+	static class Shop {
+
+	}
+
+}
