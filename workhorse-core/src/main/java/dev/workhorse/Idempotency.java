@@ -21,13 +21,13 @@ public record Idempotency(EnqueueKey key, @Nullable Duration ttl) implements Key
 	/**
 	 * Create an idempotency key.
 	 * @param key the key with its scope
-	 * @param ttl how long a repeat is recognised, 1 ms to 365 days in whole milliseconds;
-	 * {@code null} for the configured default
+	 * @param ttl how long a repeat is recognised, 1 ms to 365 days, rounded up to
+	 * milliseconds; {@code null} for the configured default
 	 * @throws InvalidRequestException if a length is out of bounds
 	 */
 	public Idempotency {
 		if (ttl != null) {
-			Bounds.window("ttl", ttl);
+			ttl = Bounds.window("ttl", ttl);
 		}
 	}
 
@@ -63,7 +63,7 @@ public record Idempotency(EnqueueKey key, @Nullable Duration ttl) implements Key
 
 	/**
 	 * How long a repeat is recognised, counted from acceptance. Repeats do not extend it.
-	 * @param ttl 1 ms to 365 days in whole milliseconds; default
+	 * @param ttl 1 ms to 365 days, rounded up to milliseconds; default
 	 * {@code workhorse.enqueue.idempotency-ttl} (24 hours)
 	 * @return a copy with the ttl
 	 */

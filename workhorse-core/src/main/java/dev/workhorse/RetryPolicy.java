@@ -7,7 +7,7 @@ import java.util.random.RandomGenerator;
  * How long a failed job waits before its next attempt. Every policy has a text form,
  * which is what is stored and what {@code @JobHandler(retryPolicy = …)} takes:
  * {@code polynomial}, {@code fixed:PT10S}, {@code exponential:PT1S:PT1H} (durations in
- * ISO-8601). Delays are whole milliseconds.
+ * ISO-8601). Delays are rounded up to milliseconds.
  */
 public sealed interface RetryPolicy {
 
@@ -118,11 +118,11 @@ public sealed interface RetryPolicy {
 
 		/**
 		 * Create a policy.
-		 * @param delay 1 ms to 365 days in whole milliseconds
+		 * @param delay 1 ms to 365 days, rounded up to milliseconds
 		 * @throws InvalidRequestException if the delay is out of bounds
 		 */
 		public Fixed {
-			Bounds.window("retryPolicy.delay", delay);
+			delay = Bounds.window("retryPolicy.delay", delay);
 		}
 
 		@Override
@@ -147,14 +147,14 @@ public sealed interface RetryPolicy {
 
 		/**
 		 * Create a policy.
-		 * @param initial the limit after the first failure, 1 ms to 365 days in whole
-		 * milliseconds
+		 * @param initial the limit after the first failure, 1 ms to 365 days, rounded up
+		 * to milliseconds
 		 * @param max the highest limit, from {@code initial} to 365 days
 		 * @throws InvalidRequestException if a limit is out of bounds
 		 */
 		public Exponential {
-			Bounds.window("retryPolicy.initial", initial);
-			Bounds.window("retryPolicy.max", max);
+			initial = Bounds.window("retryPolicy.initial", initial);
+			max = Bounds.window("retryPolicy.max", max);
 			if (max.compareTo(initial) < 0) {
 				throw new InvalidRequestException("retryPolicy.max", "at least retryPolicy.initial (" + initial + ")",
 						max.toString());

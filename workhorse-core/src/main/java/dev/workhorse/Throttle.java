@@ -16,18 +16,19 @@ public record Throttle(EnqueueKey key, Duration window) implements KeyUse {
 	/**
 	 * Create a throttle.
 	 * @param key the key with its scope
-	 * @param window the length of the window, 1 ms to 365 days in whole milliseconds
+	 * @param window the length of the window, 1 ms to 365 days, rounded up to
+	 * milliseconds
 	 * @throws InvalidRequestException if a length is out of bounds
 	 */
 	public Throttle {
-		Bounds.window("window", window);
+		window = Bounds.window("window", window);
 	}
 
 	/**
 	 * Use a key in the default scope.
 	 * @param key the key, 1 to 512 UTF-8 bytes
-	 * @param window the length of the window, counted from acceptance; 1 ms to 365 days
-	 * in whole milliseconds
+	 * @param window the length of the window, counted from acceptance; 1 ms to 365 days,
+	 * rounded up to milliseconds
 	 * @return the throttle
 	 */
 	public static Throttle key(String key, Duration window) {

@@ -228,11 +228,24 @@ class AwaitIntegrationTests {
 	}
 
 	@Test
+	void timeoutThatIsOverGetsOnlyAResultThatIsAlreadyThere() {
+		for (Duration timeout : List.of(Duration.ofNanos(1), Duration.ZERO, Duration.ofSeconds(Long.MIN_VALUE))) {
+			UUID job = enqueue(4);
+			assertThatExceptionOfType(AwaitTimeoutException.class)
+				.isThrownBy(() -> this.workflows.await(job, Quotient.class, timeout));
+			assertThat(failure(this.workflows.awaitAsync(job, Quotient.class, timeout)))
+				.isInstanceOf(AwaitTimeoutException.class);
+			this.worker.run(job);
+			assertThat(this.workflows.await(job, Quotient.class, timeout)).isEqualTo(new Quotient(15));
+		}
+	}
+
+	@Test
 	void invalidCallsAreRefusedAtOnce() {
 		UUID job = enqueue(1);
-		for (Duration timeout : Arrays.asList(null, Duration.ZERO, HOUR.plusMillis(1))) {
+		for (Duration timeout : Arrays.asList(null, HOUR.plusNanos(1), Duration.ofSeconds(Long.MAX_VALUE))) {
 			assertThatIllegalArgumentException().isThrownBy(() -> this.workflows.await(job, Void.class, timeout))
-				.withMessageContaining("'timeout' must be 1 ms to 1 hour");
+				.withMessageContaining("'timeout' must be at most 1 hour");
 		}
 		database.transaction()
 			.executeWithoutResult((status) -> assertThatIllegalStateException()

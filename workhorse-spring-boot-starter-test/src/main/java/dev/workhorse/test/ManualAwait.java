@@ -23,8 +23,6 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
  */
 final class ManualAwait implements BeanPostProcessor {
 
-	private static final Duration MIN_TIMEOUT = Duration.ofMillis(1);
-
 	private static final Duration MAX_TIMEOUT = Duration.ofHours(1);
 
 	private final ObjectProvider<Workhorse> workhorse;
@@ -63,7 +61,7 @@ final class ManualAwait implements BeanPostProcessor {
 	 */
 	private boolean wouldProductionRefuseAwait(Duration timeout) {
 		boolean testTransaction = org.springframework.test.context.transaction.TestTransaction.isActive();
-		return timeout.compareTo(MIN_TIMEOUT) < 0 || timeout.compareTo(MAX_TIMEOUT) > 0
+		return timeout.compareTo(MAX_TIMEOUT) > 0
 				|| (this.workhorse.getObject().joinsTransaction() && !testTransaction);
 	}
 
@@ -72,7 +70,8 @@ final class ManualAwait implements BeanPostProcessor {
 		jobs.ignoringFailures().runDue();
 		AtomicReference<@Nullable Object> result = new AtomicReference<>();
 		try {
-			jobs.runAsWorker(() -> result.set(this.workhorse.getObject().workflows().await(jobId, type, MIN_TIMEOUT)));
+			jobs.runAsWorker(
+					() -> result.set(this.workhorse.getObject().workflows().await(jobId, type, Duration.ZERO)));
 			return result.get();
 		}
 		catch (AwaitTimeoutException ex) {
@@ -87,7 +86,8 @@ final class ManualAwait implements BeanPostProcessor {
 	}
 
 	private AwaitTimeoutException timeoutException(UUID jobId, Duration timeout) {
-		AwaitTimeoutException timedOut = new AwaitTimeoutException(jobId, timeout);
+		AwaitTimeoutException timedOut = new AwaitTimeoutException(jobId,
+				(timeout.isNegative()) ? Duration.ZERO : timeout);
 		timedOut.addSuppressed(new IllegalStateException(
 				"No more jobs are due in this test; send what the job waits for, or call advance(duration):%n%s"
 					.formatted(this.tester.getObject())));

@@ -15,6 +15,7 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJob;
 import dev.workhorse.recurring.RecurringJobs;
+import dev.workhorse.workflow.Workflows;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
@@ -75,6 +76,24 @@ class JobTesterIntegrationTests {
 		assertThat(this.jobs.advance(Duration.ofHours(1).minusMillis(1))).isZero();
 		assertThat(this.jobs.advance(Duration.ofMillis(1))).isOne();
 		assertThat(this.jobs.now()).isEqualTo(start.plus(Duration.ofHours(1)));
+	}
+
+	@Test
+	void computedDelayIsDueInThatDelayAndRunsOnceItsRoundedTimeHasCome() {
+		Duration delay = Duration.ofHours(1).dividedBy(7);
+		this.queue.enqueue("note.add", "later", EnqueueOptions.defaults().delay(delay));
+		assertThat(this.jobs).hasEnqueued("note.add").dueIn(delay);
+		assertThatExceptionOfType(AssertionError.class)
+			.isThrownBy(() -> assertThat(this.jobs).hasEnqueued("note.add").dueIn(delay.minusMillis(1)));
+		assertThat(this.jobs.advance(delay.plusMillis(1))).isOne();
+	}
+
+	@Test
+	void overdueJobRunsAndAnAwaitWithoutTimeLeftFindsIt(@Autowired Workflows workflows) {
+		Duration over = Duration.ofSeconds(-1);
+		UUID job = this.queue.enqueue("note.add", "now", EnqueueOptions.defaults().delay(over));
+		assertThat(workflows.await(job, Void.class, over)).isNull();
+		assertThat(this.jdbc.queryForList("select text from note", String.class)).containsExactly("now");
 	}
 
 	@Test

@@ -10,6 +10,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import dev.workhorse.Bounds;
+import dev.workhorse.InvalidRequestException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,6 +102,17 @@ public record WaitRequest(StepKind kind, List<WaitStep> steps, WaitTime time, @N
 
 		public WaitTime(@Nullable Duration delay, @Nullable Instant until) {
 			this(delay, until, null);
+		}
+
+		/**
+		 * Check how long a handler asks to wait, and round it up. A handler that computes
+		 * it from a due time passes a negative one when it resumes, which counts as zero.
+		 */
+		static Duration checkDelay(String field, @Nullable Duration delay) {
+			if (delay == null || delay.compareTo(Bounds.MAX_WINDOW) > 0) {
+				throw new InvalidRequestException(field, "at most 365 days", String.valueOf(delay));
+			}
+			return (delay.compareTo(Duration.ZERO) > 0) ? Bounds.window(field, delay) : Duration.ZERO;
 		}
 
 	}

@@ -35,10 +35,10 @@ public record EnqueueSettings(Duration idempotencyTtl, int maxAttempts, RetryPol
 			RetryPolicy.polynomial(), null, DEFAULT_MAX_PAYLOAD_BYTES);
 
 	public EnqueueSettings {
-		Bounds.window("idempotencyTtl", idempotencyTtl);
+		idempotencyTtl = Bounds.window("idempotencyTtl", idempotencyTtl);
 		Bounds.maxAttempts(maxAttempts);
 		if (keyWait != null) {
-			Bounds.window("keyWait", keyWait);
+			keyWait = Bounds.window("keyWait", keyWait);
 		}
 		if (maxPayloadBytes < 1 || maxPayloadBytes > HIGHEST_MAX_PAYLOAD_BYTES) {
 			throw new InvalidRequestException("maxPayloadBytes", "1 to %,d bytes".formatted(HIGHEST_MAX_PAYLOAD_BYTES),

@@ -42,7 +42,7 @@ public record WorkerSettings(String name, Map<String, QueueSettings> queues, Dur
 		queues.keySet().forEach((queue) -> Bounds.name("queue", queue));
 		requireBetween("lease", lease, Duration.ofMillis(100), Duration.ofHours(1));
 		requireBetween("pollInterval", pollInterval, Duration.ofMillis(1), Duration.ofMinutes(1));
-		Bounds.window("maxPostponement", maxPostponement);
+		maxPostponement = Bounds.window("maxPostponement", maxPostponement);
 	}
 
 	private static void requireBetween(String field, Duration value, Duration min, Duration max) {

@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JobResults {
 
-	private static final Duration MIN_TIMEOUT = Duration.ofMillis(1);
-
 	private static final Duration MAX_TIMEOUT = Duration.ofHours(1);
 
 	private final CallerTransaction transaction;
@@ -41,8 +39,9 @@ public final class JobResults {
 		this.codec = codec;
 	}
 
-	<T> @Nullable T await(UUID jobId, Class<T> type, Duration timeout) {
-		validateAwait(jobId, type, timeout);
+	<T> @Nullable T await(UUID jobId, Class<T> type, Duration requested) {
+		validateAwait(jobId, type, requested);
+		Duration timeout = zeroIfOver(requested);
 		long start = System.nanoTime();
 		CompletableFuture<EndedJob> ended = this.awaited.register(jobId);
 		EndedJob job = null;
@@ -94,8 +93,9 @@ public final class JobResults {
 		return (found.isEmpty()) ? null : found.get(0);
 	}
 
-	<T> CompletableFuture<@Nullable T> awaitAsync(UUID jobId, Class<T> type, Duration timeout) {
-		validateAwait(jobId, type, timeout);
+	<T> CompletableFuture<@Nullable T> awaitAsync(UUID jobId, Class<T> type, Duration requested) {
+		validateAwait(jobId, type, requested);
+		Duration timeout = zeroIfOver(requested);
 		long start = System.nanoTime();
 		CompletableFuture<EndedJob> ended = this.awaited.register(jobId)
 			.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -118,6 +118,10 @@ public final class JobResults {
 		return result;
 	}
 
+	private static Duration zeroIfOver(Duration timeout) {
+		return (timeout.isNegative()) ? Duration.ZERO : timeout;
+	}
+
 	private void validateAwait(@Nullable UUID jobId, @Nullable Class<?> type, @Nullable Duration timeout) {
 		if (jobId == null) {
 			throw new InvalidRequestException("jobId", "the id of a job", "null");
@@ -125,8 +129,8 @@ public final class JobResults {
 		if (type == null) {
 			throw new InvalidRequestException("type", "the class of the result, or Void.class", "null");
 		}
-		if (timeout == null || timeout.compareTo(MIN_TIMEOUT) < 0 || timeout.compareTo(MAX_TIMEOUT) > 0) {
-			throw new InvalidRequestException("timeout", "1 ms to 1 hour", String.valueOf(timeout));
+		if (timeout == null || timeout.compareTo(MAX_TIMEOUT) > 0) {
+			throw new InvalidRequestException("timeout", "at most 1 hour", String.valueOf(timeout));
 		}
 		if (this.transaction.isActive()) {
 			throw new IllegalStateException("Cannot wait for job " + jobId

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.BiFunction;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
@@ -12,6 +13,7 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
+import dev.workhorse.Idempotency;
 import dev.workhorse.Queue;
 import dev.workhorse.Throttle;
 import org.junit.jupiter.api.Test;
@@ -86,6 +88,45 @@ class ConflictAdviceIntegrationTests {
 			.workflows()
 			.enqueueGroup(new EnqueueRequest("report", 1), List.of(new EnqueueRequest("bill", 1, once))));
 		assertThat(conflict).hasMessageContainingAll("Request 0 ", "its own scope");
+	}
+
+	@Test
+	void delayFromTheCurrentTimeShouldBeARunAt() {
+		Instant now = NOON.minus(Duration.ofHours(1));
+		EnqueueOptions.Schedulable once = EnqueueOptions.idempotencyKey(database.unique("order"));
+		this.queue.enqueue("ship", 1, once.delay(Duration.between(now, NOON)));
+		assertThat(conflict(
+				() -> this.queue.enqueue("ship", 1, once.delay(Duration.between(now.plusNanos(7_654_321), NOON)))))
+			.hasMessageContaining("pass the due time to runAt");
+		EnqueueOptions.Schedulable cured = EnqueueOptions.idempotencyKey(database.unique("order"));
+		assertThat(this.queue.enqueue("ship", 1, cured.runAt(NOON)))
+			.isEqualTo(this.queue.enqueue("ship", 1, cured.runAt(NOON)));
+	}
+
+	@Test
+	void lengthFromTheCurrentTimeShouldBeConstant() {
+		Duration hour = Duration.ofHours(1);
+		List<BiFunction<String, Duration, EnqueueOptions>> uses = List.of(
+				(key, length) -> EnqueueOptions.idempotency(Idempotency.key(key).ttl(length)),
+				(key, length) -> EnqueueOptions.throttle(Throttle.key(key, length)),
+				(key, length) -> EnqueueOptions.idempotencyKey(key).executionTimeout(length));
+		for (BiFunction<String, Duration, EnqueueOptions> use : uses) {
+			String key = database.unique("order");
+			this.queue.enqueue("ship", 1, use.apply(key, hour.minusNanos(7_654_321)));
+			assertThat(conflict(() -> this.queue.enqueue("ship", 1, use.apply(key, hour.minusSeconds(1)))))
+				.hasMessageContaining("use a constant");
+			String cured = database.unique("order");
+			assertThat(this.queue.enqueue("ship", 1, use.apply(cured, hour)))
+				.isEqualTo(this.queue.enqueue("ship", 1, use.apply(cured, hour)));
+		}
+	}
+
+	@Test
+	void delayThatDiffersOnPurposeGetsNoAdvice() {
+		EnqueueOptions.Schedulable once = EnqueueOptions.idempotencyKey(database.unique("order"));
+		this.queue.enqueue("ship", 1, once.delay(Duration.ofHours(1)));
+		assertThat(conflict(() -> this.queue.enqueue("ship", 1, once.delay(Duration.ofHours(2)))).advice()).isNull();
+		assertThat(conflict(() -> this.queue.enqueue("ship", 1, once)).advice()).isNull();
 	}
 
 	@Test

@@ -24,6 +24,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueOptions.Schedulable;
 import dev.workhorse.Idempotency;
 import dev.workhorse.RetryPolicy;
+import dev.workhorse.Throttle;
 import dev.workhorse.internal.job.EnqueueSettings;
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.payload.Jackson2PayloadCodec;
@@ -31,6 +32,7 @@ import dev.workhorse.payload.PayloadCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -67,6 +69,22 @@ class RequestFingerprintTests {
 			.hasSizeGreaterThanOrEqualTo(15);
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "PT1.5S", "PT1.499000001S", "PT1.499999999S" })
+	void durationHasTheReleasedFingerprintOfItsRoundedValue(Duration duration) {
+		Schedulable once = EnqueueOptions.idempotencyKey("k");
+		assertThat(fingerprint(once.delay(duration)))
+			.isEqualTo("b8d1aa47322c0f8b02f49007b53622bfea51d6b339a1eccc1d9de6eef2dcb6c8");
+		assertThat(fingerprint(once.executionTimeout(duration)))
+			.isEqualTo("ad1efc12b096b6470fc972031a80c0c10f435fcc69d1ac98e1bf961ceb2bbc51");
+		assertThat(fingerprint(once.retryPolicy(RetryPolicy.fixed(duration))))
+			.isEqualTo("bd048ec8d85a443011811b60a1066ed83af513a02a4fa4f5262b24f41c2a7f09");
+		assertThat(fingerprint(EnqueueOptions.idempotency(Idempotency.key("k").ttl(duration))))
+			.isEqualTo("7f3c4b599aad1bbddd33382a1e1421ae3677cd5e5832f9f175bfcc1b3f3b2636");
+		assertThat(fingerprint(EnqueueOptions.throttle(Throttle.key("k", duration))))
+			.isEqualTo("87b401325487c95e9306d4a3578077433ce19b16c9d119c1079e3b0426734161");
+	}
+
 	@Test
 	void writersOfDifferentStyleMakeOneFingerprint() {
 		// H11 (kagkarlsson/db-scheduler#777, dbos-java#378)
@@ -94,6 +112,10 @@ class RequestFingerprintTests {
 			.enable(JsonGenerator.Feature.WRITE_BIGDECIMAL_AS_PLAIN)
 			.disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS, SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
 			.build();
+	}
+
+	private static String fingerprint(EnqueueOptions options) {
+		return fingerprint(new Verbatim(), "send-email", "{}", options);
 	}
 
 	private static String fingerprint(PayloadCodec codec, String type, Object payload, EnqueueOptions options) {
