@@ -90,7 +90,7 @@ class MetricsDocsIntegrationTests {
 			context.getBean(Shop.class).end.countDown();
 			assertThat(scraped).isEqualTo(documented);
 			List<String> alerts = alerts();
-			assertThat(alerts).hasSize(13);
+			assertThat(alerts).hasSize(14);
 			// Only an application with several stores has that gauge.
 			Polling.await("what the alerts ask for")
 				.until(() -> missing(alerts, registry.scrape()), List.of("workhorse_stores_failing[]")::equals);

@@ -23,6 +23,7 @@ class ShippedAlertsTests {
 				workhorse_queue_issues{kind="hanging",queue="default",severity="warning",type="mail"} 1.0
 				workhorse_queue_issues{kind="late",queue="default",severity="warning",type="none"} 1.0
 				workhorse_queue_issues{kind="paused",queue="none",severity="warning",type="none"} 1.0
+				workhorse_handlers_overdue{queue="default",type="mail"} 1.0
 				workhorse_blocked_keys{queue="default",type="mail"} 1.0
 				workhorse_paused{queue="default",source="handler"} 1.0
 				workhorse_paused_indefinitely_seconds{queue="default"} 3601.0

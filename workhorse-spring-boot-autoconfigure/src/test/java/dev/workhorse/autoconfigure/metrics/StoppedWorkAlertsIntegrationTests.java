@@ -125,6 +125,28 @@ class StoppedWorkAlertsIntegrationTests extends AbstractIncidentTests {
 		endsWithTheRepair();
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void scheduleThatHangsBesideRunningJobsIsCriticalUntilItsHandlerIsReleased(boolean fixedDelay) {
+		HandlerDefinition export = HandlerDefinition.of("export", String.class, (value, job) -> {
+			this.workers.blockIn(this.repair::join);
+			return value;
+		}).executionTimeout(Duration.ofDays(1));
+		start((node) -> node.workOn(QUEUE, 3).handler(export));
+		this.web.queue().enqueue("export", "x");
+		Recurrence recurrence = (fixedDelay) ? Recurrence.fixedDelay(MINUTE) : Recurrence.cron("0 11 23 * * *");
+		this.web.recurringJobs()
+			.put("sync", "send", Provider.HANGS, recurrence.executionTimeout(Duration.ofMillis(50)));
+		pass(MINUTE);
+		workUntil(() -> this.socketReads.get() == 1 && !this.jobs.lingeringHandlers().isEmpty());
+		watch(2);
+		watch(1);
+		turnsCritical(2, "WorkhorseScheduleHangs");
+
+		this.jobs.releaseLingeringHandlers(this.jobs.lingeringHandlers().get(0).jobId(), ADA);
+		expectCritical(1);
+	}
+
 	@Test
 	void supersededHandlerThatDelaysOnlyItsKeyWakesNobody() {
 		start((node) -> node.workOn(QUEUE, 2).limitPerKey(QUEUE, 1));
