@@ -3,6 +3,7 @@ package dev.workhorse.autoconfigure.actuate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
@@ -211,8 +212,8 @@ class CulpritsPageIntegrationTests {
 		fallBehind(1, QUEUE + "concurrency=1");
 		this.workers.pass(MINUTE);
 		this.issues.read("late", NextStep.BLOCKED);
-		assertThat(this.issues.headlines()).containsExactly("bad: default hangs and is late", "warn: 1 × mail failed");
-		assertThat(this.issues.strongestButton()).as("for one stuck job").isEqualTo("Abort and run again…");
+		assertThat(this.issues.headlines()).containsExactly("Stopped: default hangs and is late", "Warning: 1 × mail failed");
+		assertThat(this.issues.button()).as("for one stuck job").isEqualTo("Abort and run again…");
 	}
 
 	@Test
@@ -358,14 +359,33 @@ class CulpritsPageIntegrationTests {
 				"insert into workhorse.activity values (date_trunc('minute', workhorse.clock()) - interval '1 minute', 'imports', 'waited.1', 100)");
 
 		this.issues.read("retrying", NextStep.RETRYING);
-		assertThat(this.issues.strongestButton()).isEqualTo("View");
+		assertThat(this.issues.button()).isEqualTo("View");
 		assertThat(this.browser.awaitText("Seven issues")).contains("done in about 3 min");
-		assertThat(this.issues.headlines()).startsWith("bad: No handler for report", "bad: pdf hangs and is late");
+		assertThat(this.issues.headlines()).startsWith("Stopped: No handler for report", "Stopped: pdf hangs and is late");
+		assertOneColumnOfButtonsWithOnlyTheFirstFilled();
 		page.inspect("seven-issues");
 		assertThat(issuesInView(1280, 720)).isEqualTo(7);
 		assertThat(issuesInView(390, 750)).isGreaterThanOrEqualTo(4);
 		assertThat(page.unfoldIssues()).contains("failed attempts in the last hour");
 		page.inspect("seven-issues-unfolded");
+	}
+
+	private void assertOneColumnOfButtonsWithOnlyTheFirstFilled() throws Exception {
+		for (boolean dark : List.of(false, true)) {
+			for (int width : List.of(1440, 390)) {
+				this.browser.look(width, 800, dark);
+				this.browser.screenshot("seven-issues-%d-%s".formatted(width, (dark) ? "dark" : "light"));
+				assertThat(Set.copyOf(ofButtons("`${button.getBoundingClientRect().left} ${button.offsetWidth}`"))).hasSize(1);
+				assertThat(ofButtons("button.scrollWidth <= button.clientWidth")).containsOnly("true");
+				assertThat(ofButtons("getComputedStyle(button).backgroundColor === getComputedStyle(button.closest('ul')).backgroundColor"))
+					.containsExactly("false", "true", "true", "true", "true", "true", "true");
+			}
+		}
+	}
+
+	private List<String> ofButtons(String expression) throws Exception {
+		return this.browser.run("[...document.querySelectorAll('.issues .buttons > *')].map((button) => %s).join('\\n')".formatted(expression))
+			.asText().lines().toList();
 	}
 
 	private int issuesInView(int width, int height) throws Exception {
@@ -440,7 +460,7 @@ class CulpritsPageIntegrationTests {
 	}
 
 	private void takeStep(String button) throws Exception {
-		assertThat(this.issues.strongestButton()).isEqualTo(button);
+		assertThat(this.issues.button()).isEqualTo(button);
 		this.issues.choose(button);
 	}
 

@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * A flood, a hang with a timeout, a revoked API key, a bad node and an outage happen at
- * once, beside a paused customer. An operator follows the highlighted button of each row.
+ * once, beside a paused customer. An operator follows the button of each row.
  */
 @Tag(Kind.BROWSER)
 class FiveIncidentsPageIntegrationTests {
@@ -129,9 +129,9 @@ class FiveIncidentsPageIntegrationTests {
 		assertThat(page.open("").awaitText("Five issues need attention")).contains("Paused: 1 key.")
 			.containsOnlyOnce("hooli");
 		assertThat(this.jobs.issues().items()).hasSize(21);
-		assertThat(this.rows.headlines()).containsExactly("bad: pdf hangs and is late",
-				"bad: 15 × mail.send are being retried", "bad: 12 × crm.sync are being retried",
-				"bad: 2 job types fail on shop@b", "warn: imports is late");
+		assertThat(this.rows.headlines()).containsExactly("Stopped: pdf hangs and is late",
+				"Failing: 15 × mail.send are being retried", "Failing: 12 × crm.sync are being retried",
+				"Failing: 2 job types fail on shop@b", "Warning: imports is late");
 		for (boolean dark : List.of(false, true)) {
 			this.browser.look(1280, 720, dark);
 			this.browser.screenshot("five-incidents-" + ((dark) ? "dark" : "light"));
@@ -250,7 +250,7 @@ class FiveIncidentsPageIntegrationTests {
 
 	private void takeStep(String row, String button) throws Exception {
 		this.rows.read(row);
-		assertThat(this.rows.strongestButton()).isEqualTo(button);
+		assertThat(this.rows.button()).isEqualTo(button);
 		this.rows.choose(button);
 	}
 

@@ -10,8 +10,6 @@ import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 /**
  * Reads an issue on the overview, and uses its buttons.
  */
@@ -34,7 +32,9 @@ final class IssueEntries {
 		List<Finding> findings = Polling.await("the issue with " + step)
 			.until(() -> Internals.of(this.page.bean(Workhorse.class)).reports().issues().find().items(),
 					(found) -> found.stream().anyMatch(expected));
-		this.step = findings.stream().filter(expected).findFirst().orElseThrow().advice().step();
+		// The page shows only the end of a job's id.
+		this.step = findings.stream().filter(expected).findFirst().orElseThrow().advice().step()
+			.replaceAll("(?<= )\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-", "");
 		this.page.open("overview").awaitText(this.step);
 		return this.step;
 	}
@@ -48,13 +48,13 @@ final class IssueEntries {
 	}
 
 	/**
-	 * Return the style and the headline of each row.
+	 * Return the urgency and the headline of each row.
 	 */
 	List<String> headlines() throws Exception {
 		return this.page.browser()
 			.run("""
 					[...document.querySelectorAll('.issues > li')]
-					  .map((row) => `${row.classList[0]}: ${row.querySelector('strong').innerText}`).join('\\n')""")
+					  .map((row) => `${row.querySelector('.urgency').innerText}: ${row.querySelector('strong').innerText}`).join('\\n')""")
 			.asText()
 			.lines()
 			.toList();
@@ -76,22 +76,28 @@ final class IssueEntries {
 	}
 
 	/**
-	 * Return the labels of the buttons that have another colour than the list.
+	 * Return the labels of the buttons that the folded row shows besides "More".
 	 */
-	String strongestButton() throws Exception {
-		return ofEntries(
-				"""
-						.flatMap((issue) => [...issue.querySelectorAll('.buttons > *')])
-						.filter((button) => getComputedStyle(button).backgroundColor !== getComputedStyle(button.closest('ul')).backgroundColor)
-						.map((button) => button.innerText).join()""")
+	String button() throws Exception {
+		return ofEntries(".flatMap((issue) => [...issue.querySelectorAll('.buttons > *')]).map((button) => button.innerText).join()")
 			.asText();
 	}
 
+	/**
+	 * Click a button of the row, which may be under "More".
+	 */
 	void choose(String button) throws Exception {
-		assertThat(ofEntries("""
+		if (!click(button)) {
+			click("More");
+			Polling.await("a button '" + button + "'").until(() -> click(button));
+		}
+	}
+
+	private boolean click(String button) throws Exception {
+		return ofEntries("""
 				.flatMap((issue) => [...issue.querySelectorAll('.button, button')])
 				.some((button) => button.innerText.startsWith(`%s`) && (button.click(), true))""".formatted(button))
-			.asBoolean()).as(button).isTrue();
+			.asBoolean();
 	}
 
 	private JsonNode ofEntries(String script) throws Exception {

@@ -69,7 +69,7 @@ class TenantPageIntegrationTests {
 		Polling.await("the list")
 			.until(() -> texts(browser, ".store-issues a"), List.of("10 × crm.sync are being retried",
 					"No handler for label.print", "3 × invoice.send failed", "reports is paused")::equals);
-		assertThat(texts(browser, ".store-issues .intended a")).containsExactly("reports is paused");
+		assertThat(texts(browser, ".store-issues .intended + a")).containsExactly("reports is paused");
 		assertThat(browser.text()).contains("2 of 3 stores need attention")
 			.containsSubsequence("zenith", "acme", "globex", "No issues");
 		page.inspect("stores");
@@ -77,7 +77,7 @@ class TenantPageIntegrationTests {
 		assertSlowStoreIsNoIssue(browser);
 		browser.click("3 × invoice.send failed");
 		Polling.await("the overview")
-			.until(() -> texts(browser, ".concerns strong"),
+			.until(() -> texts(browser, ".issues strong"),
 					List.of("No handler for label.print", "3 × invoice.send failed")::equals);
 		browser.click("Stores");
 		browser.click("zenith");

@@ -3,8 +3,9 @@
 import { html } from './preact.js';
 import { many } from './format.js';
 import { missingPause, nextIssue } from './hang.js';
-import { level, situation } from './incidents.js';
+import { situation } from './incidents.js';
 import { entry } from './issue-entry.js';
+import { usable } from './issue-list.js';
 
 /** @typedef {import('./issue-list.js').Entry} Entry */
 /** @typedef {(incident: import('./incidents.js').Incident, entries: Entry[], queues: import('./queue.js').Queue[]) => Entry} Describe */
@@ -32,7 +33,7 @@ function node({ issues }, [worst]) {
     ...worst,
     summary: `${many(types, 'job type')} fail on ${issues[0].culprit?.name}`,
     after: html` – for example, ${worst.summary}${worst.after}`,
-    buttons: [worst.buttons].flat(3).find(Boolean),
+    buttons: usable(worst.buttons)[0],
   } : worst;
 }
 
@@ -46,8 +47,16 @@ const CAUSES = { hang, node };
  * @returns {Entry}
  */
 export function row(incident, queues, nodes) {
-  const { key, cause, issues } = incident;
+  const { key, cause, urgency, issues, blocked } = incident;
   const entries = issues.map((issue) => entry(issue, queues, nodes));
   const described = CAUSES[cause]?.(incident, entries, queues) ?? entries[0];
-  return { ...described, key, level: level(issues[0]), members: entries.length > 1 ? entries : undefined };
+  const late = blocked.map((issue) => entry(issue, queues, nodes));
+  const members = [...entries, ...late];
+  return {
+    ...described,
+    key,
+    urgency,
+    facts: [...late.flatMap(({ summary, facts }) => [`${summary}.`, facts]), described.facts].flat(),
+    members: members.length > 1 ? members : undefined,
+  };
 }

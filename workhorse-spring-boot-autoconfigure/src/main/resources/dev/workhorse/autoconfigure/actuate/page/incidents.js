@@ -1,34 +1,22 @@
 // Groups the issues that have one cause into an incident. The endpoint decides how urgent each issue is.
 
+import { issueOfBlocker } from './blocker.js';
 import { groupBy } from './group.js';
+import { byUrgency, isIntended, urgencyOf } from './urgency.js';
 
 /**
  * @typedef {{ kind: string, severity: string, summary: string, jobs: number, capped: boolean, since?: string, queue?: string,
  *   type?: string, details?: any, advice: { facts: string, step: string, more: string, remedy?: string },
- *   culprit?: import('./culprit.js').Culprit, backlog?: import('./backlog.js').Backlog,
+ *   culprit?: import('./culprit.js').Culprit, backlog?: import('./backlog.js').Backlog, blocker?: import('./blocker.js').Blocker,
  *   page?: { situation: string, urgency: string }, alike?: Issue[] }} Issue A node of 0.8.0 behind the same address sends no `page`.
- * @typedef {{ key: string, cause: string, issues: Issue[], paused?: boolean }} Incident Its most urgent issue comes first.
+ * @typedef {{ key: string, cause: string, urgency: string, issues: Issue[], blocked: Issue[], paused?: boolean }} Incident
+ *   Its most urgent issue comes first. `blocked` has the ordered queues that are late because they wait for one of its jobs.
  */
-
-/** @type {Record<string, string>} The style of each urgency, worst first. */
-const LEVELS = { stopped: 'bad', failing: 'bad', attention: 'warn', intended: 'intended' };
 
 const HANGS = ['hanging', 'late-behind-hang', 'lingering-handler', 'released-handler'];
 
 /** @param {Issue} issue */
 export const situation = ({ page }) => page?.situation ?? 'other';
-
-/** @param {Issue} issue */
-const urgency = ({ page }) => page?.urgency ?? 'attention';
-
-/** @param {Issue} issue */
-export const level = (issue) => LEVELS[urgency(issue)];
-
-/** @param {Issue} issue */
-export const isIntended = (issue) => urgency(issue) === 'intended';
-
-/** @param {Issue[]} issues */
-export const byUrgency = (issues) => Object.keys(LEVELS).flatMap((each) => issues.filter((issue) => urgency(issue) === each));
 
 /** @param {Issue} issue */
 export const typeOf = ({ type, culprit }) => (culprit?.kind === 'type' ? culprit.name : type);
@@ -76,5 +64,12 @@ function causeOf(issue, hangs) {
 export function incidents(all) {
   const distinct = groupBy(byUrgency(all).filter((issue) => !isIntended(issue)), identity).map((alike) => ({ ...alike[0], alike }));
   const hangs = distinct.filter(isHang);
-  return groupBy(distinct, (issue) => causeOf(issue, hangs).key).map((issues) => ({ ...causeOf(issues[0], hangs), issues }));
+  /** @param {Issue} issue */
+  const rootCause = (issue) => causeOf(issueOfBlocker(issue, distinct) ?? issue, hangs);
+  return groupBy(distinct, (issue) => rootCause(issue).key).map((members) => ({
+    ...rootCause(members[0]),
+    urgency: urgencyOf(members[0]),
+    issues: members.filter((issue) => !issueOfBlocker(issue, distinct)),
+    blocked: members.filter((issue) => issueOfBlocker(issue, distinct)),
+  }));
 }

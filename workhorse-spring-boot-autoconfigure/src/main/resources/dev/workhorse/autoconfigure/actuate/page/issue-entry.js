@@ -5,15 +5,16 @@ import { count, many, number, since } from './format.js';
 import { ErrorText } from './error.js';
 import { link } from './route.js';
 import { JobLink, Time } from './parts.js';
-import { identity, level, situation } from './incidents.js';
+import { identity, situation } from './incidents.js';
 import { lingering } from './lingering.js';
 import { outlook } from './backlog.js';
 import { BulkButton, failedWithPrerequisite } from './bulk.js';
 import { TakeTurns, culpritFacts, jobsOf, pauseCulprit } from './culprit.js';
 import { PauseType } from './pause-part.js';
-import { Pause, PauseCause, PauseDetails, PausedJobs, Resume } from './queue.js';
+import { Pause, PauseCause, PauseDetails, Resume, pausedJobs } from './queue.js';
 import { RunAllAgain, ofGroup } from './recover.js';
 import { retrying } from './retrying.js';
+import { urgencyOf } from './urgency.js';
 import { vacuumHeldBack } from './vacuum.js';
 
 /**
@@ -35,12 +36,15 @@ const abort = ({ queue, details, culprit }) => html`
 /** @param {Issue} issue */
 const abortUnlessRemedy = (issue) => issue.details && issue.advice.remedy !== 'abort' && abort(issue);
 
+/** The situations whose step can name jobs. In other steps, an id is part of a name, such as a node's or a schedule's. */
+const NAMING_JOBS = ['late-behind-key', 'recurring', 'crashing'];
+
 /**
- * Turns each job id in a text into a link. Splitting at a group puts the ids at the odd indexes.
+ * Turns each job id in a step into a short link. Splitting at a group puts the ids at the odd indexes.
  * @param {string} text
  */
-const withJobLinks = (text) => text.split(/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})/)
-  .map((part, index) => (index % 2 ? html`<${JobLink} id=${part}>${part}<//>` : part));
+const withJobLinks = (text) => text.split(/(?<= )([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})(?=[ ,.])/)
+  .map((part, index) => (index % 2 ? html`<${JobLink} id=${part} />` : part));
 
 /** @param {Issue} issue */
 const affected = ({ jobs, capped }) => count({ count: jobs, capped });
@@ -86,7 +90,7 @@ function pausedQueue(issue, queue) {
     after: html`${began(issue)} – ${affected(issue)} ready${error && html` – <${ErrorText} ...${error} />`}`,
     facts: html`<${PauseDetails} ...${issue.details} />`,
     figure: html`<${PauseCause} error=${error} />`,
-    buttons: html`<${PausedJobs} queue=${issue.queue} error=${error} ready=${issue.jobs} /><${Resume} queue=${issue.queue} />`,
+    buttons: [pausedJobs(issue.queue, error, issue.jobs) || look(link('queue', issue.queue)), html`<${Resume} queue=${issue.queue} />`],
   };
 }
 
@@ -185,12 +189,12 @@ export function entry(issue, queues, nodes) {
   const culprit = culpritFacts(issue, nodes);
   return {
     key: identity(issue),
-    level: level(issue),
+    urgency: urgencyOf(issue),
     summary,
     ...parts,
     // A phone shows only two lines, and where handlers wait says more than their type.
     facts: issue.culprit?.kind === 'type' ? [advice.facts, culprit, parts.facts] : [culprit, advice.facts, parts.facts],
-    step: issue.culprit?.kind === 'node' ? advice.step : withJobLinks(advice.step),
+    step: NAMING_JOBS.includes(situation(issue)) ? withJobLinks(advice.step) : advice.step,
     more: [advice.more, parts.more],
     buttons: [advice.remedy && REMEDIES[advice.remedy]?.(issue), parts.buttons, otherPauses(issue)],
   };

@@ -90,9 +90,11 @@ export const PauseCause = ({ error }) => error && html`
 
 /**
  * Leads to the jobs that have errors, or else to those that the pause holds back. The list is never empty.
- * @param {{ queue: string, error?: LastError, ready?: number }} props
+ * @param {string | undefined} queue
+ * @param {LastError} [error]
+ * @param {number} [ready]
  */
-export function PausedJobs({ queue, error, ready }) {
+export function pausedJobs(queue, error, ready) {
   /** @type {(label: string, filter: object) => unknown} */
   const button = (label, filter) => html`<a class="button" href=${link('jobs', null, { queue, ...filter })}>${label}</a>`;
   if (error) {
@@ -136,7 +138,7 @@ export const View = ({ route: { name }, data: { queue, tuning, pauses } }) => ht
   <${PauseCause} error=${queue.paused?.lastError} />
   <div class="buttons">
     <a class="button" href=${link('jobs', null, { queue: name })}>Show jobs</a>
-    <${PausedJobs} queue=${name} error=${queue.paused?.lastError} />
+    ${pausedJobs(name, queue.paused?.lastError)}
     <${Controls} ...${queue} />
     <${PausePart} queue=${name} />
     <${BulkButton} action="purge" filter=${{ queue: name }} />

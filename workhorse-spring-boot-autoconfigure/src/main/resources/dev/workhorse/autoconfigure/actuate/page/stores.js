@@ -4,12 +4,13 @@ import { html } from './preact.js';
 import { get } from './api.js';
 import { errorLabel } from './error.js';
 import { count, many } from './format.js';
-import { level, situation, byUrgency } from './incidents.js';
+import { situation } from './incidents.js';
 import { Table, Time } from './parts.js';
 import { withRetrying } from './retrying.js';
 import { link } from './route.js';
 import { store, storeQuery } from './store.js';
 import { StoreSearch } from './store-search.js';
+import { UrgencyLabel, byUrgency, urgencyOf } from './urgency.js';
 
 /**
  * @typedef {import('./retrying.js').Counts} Counts
@@ -31,9 +32,10 @@ function Issues({ name, problem, slow, issues = [], issueCount = 0, lastAnswered
   }
   return html`
     <ul class="store-issues">
-      ${lastAnsweredAt && html`<li class="warn">Slow to answer. This row is from <${Time} at=${lastAnsweredAt} />.</li>`}
+      ${lastAnsweredAt && html`<li><${UrgencyLabel} urgency="attention" /> Slow to answer. This row is from <${Time} at=${lastAnsweredAt} />.</li>`}
       ${byUrgency(issues).map((issue) => html`
-        <li class=${level(issue)}>
+        <li>
+          <${UrgencyLabel} urgency=${urgencyOf(issue)} />${' '}
           <a href=${storeQuery(name) + (issue.kind === 'stuck-workflows' ? link('workflows') : '')}>${issue.summary}</a>
           ${situation(issue) === 'queue-paused' && html` <span class="details">by ${issue.details.source === 'operator' ? 'an' : 'its'} ${issue.details.source}</span>`}
           ${issue.details?.errorType && html` <span class="details">${errorLabel(issue.details)}</span>`}
