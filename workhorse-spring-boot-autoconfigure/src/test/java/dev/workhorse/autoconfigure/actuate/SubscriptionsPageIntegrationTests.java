@@ -26,8 +26,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * A deployment leaves a subscription behind, and an operator does what the page says.
@@ -129,6 +132,28 @@ class SubscriptionsPageIntegrationTests {
 		page.inspect("end-subscription");
 		page.confirm("End subscription");
 		this.browser.awaitText("by ada: ticket 4711");
+	}
+
+	@Test
+	void dialogWarnsFirstOfSqlThatEmitsAnEventWithoutAnotherSubscriber() throws Exception {
+		this.workers.deploy(List.of(subscriber("crm", "paid"), subscriber("receipt", "paid")));
+		JdbcTemplate jdbc = page.bean(JdbcTemplate.class);
+		String emit = "select workhorse.emit('paid', '\"ada\"')";
+		page.open("subscriptions").click("End…");
+		assertThat(this.browser.awaitText("Later events")).doesNotContain("Triggers");
+		page.confirm("End subscription");
+		this.browser.awaitText("by ada: ticket 4711");
+		jdbc.execute(emit);
+		awaitSent("ada");
+
+		this.browser.click("End…");
+		assertThat(this.browser.awaitText("Later events")).containsSubsequence("to paid?",
+				"Triggers and other SQL that emit paid will fail", "Remove them first. Later events");
+		page.inspect("end-last-subscription");
+		page.confirm("End subscription");
+		this.browser.awaitText("receipt no longer subscribes");
+		assertThatExceptionOfType(DataAccessException.class).isThrownBy(() -> jdbc.execute(emit))
+			.withMessageContaining("no handler subscribes");
 	}
 
 	@Test

@@ -15,8 +15,8 @@ export const title = () => 'Subscriptions';
 
 export const load = () => get('subscriptions');
 
-/** @param {Subscription} subscription */
-function End({ event, type, handled }) {
+/** @param {Subscription & { last: boolean }} subscription */
+function End({ event, type, handled, last }) {
   /** @param {{ by?: string, reason: string }} audit */
   async function run(audit) {
     const { outcome } = await post(`subscriptions/${type}`, { action: 'end', event, ...audit });
@@ -24,7 +24,8 @@ function End({ event, type, handled }) {
   }
   return html`
     <${Act} label="End…" primary=${!handled} title=${`End the subscription of ${type} to ${event}?`} confirm="End subscription" run=${run}
-      text="Later events create no job of this type. Its existing jobs stay. A node that starts with this subscriber subscribes again, but does not get the events that it has missed."
+      text=${html`${last && html`<strong>Triggers and other SQL that emit ${event} will fail, because this is its last subscriber. Remove them first.</strong> `}
+        Later events create no job of this type. Its existing jobs stay. A node that starts with this subscriber subscribes again, but does not get the events that it has missed.`}
       warning=${handled && 'A running node still handles this type.'} />`;
 }
 
@@ -36,7 +37,7 @@ function state({ handled, endedAt, endedBy, endReason }) {
   return handled ? 'active' : html`<mark>No running node handles it</mark>`;
 }
 
-/** @type {{ name: string, kind?: string, cell: (subscription: Subscription) => unknown }[]} */
+/** @type {{ name: string, kind?: string, cell: (subscription: Subscription & { last: boolean }) => unknown }[]} */
 const columns = [
   { name: 'subscriber', kind: 'main', cell: ({ type }) => html`<a href=${link('jobs', null, { type })}>${type}</a>` },
   { name: 'event', cell: ({ event }) => event },
@@ -56,10 +57,13 @@ function relatedTo(items, type) {
   return [...own, ...items.filter((item) => item.type !== type && own.some(({ event }) => event === item.event))];
 }
 
+/** @type {(subscription: Subscription, items: Subscription[]) => boolean} */
+const isLast = ({ event, type }, items) => !items.some((other) => other.event === event && other.type !== type && !other.endedAt);
+
 /** @param {{ route: { filter: { type?: string } }, data: { items: Subscription[] } }} props */
 export const View = ({ route: { filter: { type } }, data: { items } }) => html`
   <h1>Subscriptions${type && ` to the events of ${type}`}</h1>
   <${Table} label="Subscriptions" columns=${columns} empty="No subscriptions to events."
-    rows=${(type ? relatedTo(items, type) : items).map((item) => ({ key: JSON.stringify([item.event, item.type]), ...item }))} />
+    rows=${(type ? relatedTo(items, type) : items).map((item) => ({ key: JSON.stringify([item.event, item.type]), last: isLast(item, items), ...item }))} />
   <p class="hint">A subscription stays when its handler is removed or renamed, until you end it. ${type && html`<a href=${link('subscriptions')}>Show all</a>`}</p>
   <${HowToAct} />`;
