@@ -4,12 +4,16 @@ import { store } from './store.js';
 
 const endpoint = new URL('..', import.meta.url);
 
-/** An answer that is no success, with a message for people. */
+/** An answer that is no success, or none at all with the status 0. Its message is for people. */
 class Refusal extends Error {
   constructor(status, message) {
     super(message);
     this.status = status;
   }
+}
+
+function noAnswer() {
+  throw new Refusal(0, 'The application is not responding.');
 }
 
 /** Longer than a connection pool's default timeout, so that the application can say why it has no answer. */
@@ -70,9 +74,9 @@ async function request(url, options) {
   }
   try {
     return await fetch(url, { ...options, signal });
-  } catch (error) {
+  } catch {
     await requireSession(signal);
-    throw error;
+    return noAnswer();
   }
 }
 
@@ -81,7 +85,8 @@ async function request(url, options) {
  * @param {AbortSignal} signal
  */
 async function requireSession(signal) {
-  const probe = await fetch(address('page/csrf'), { headers: { Accept: 'application/json' }, cache: 'no-store', redirect: 'manual', signal });
+  const probe = await fetch(address('page/csrf'), { headers: { Accept: 'application/json' }, cache: 'no-store', redirect: 'manual', signal })
+    .catch(noAnswer);
   sentToLogin = probe.type === 'opaqueredirect';
   if (sentToLogin) {
     throw new Refusal(401, SIGNED_OUT);
@@ -123,7 +128,7 @@ async function content(response) {
     return null;
   }
   if (response.ok && response.headers.get('Content-Type')?.includes('json')) {
-    return JSON.parse(await response.text(), exactly);
+    return JSON.parse(await response.text().catch(noAnswer), exactly);
   }
   throw new Refusal(response.status, await reason(response));
 }

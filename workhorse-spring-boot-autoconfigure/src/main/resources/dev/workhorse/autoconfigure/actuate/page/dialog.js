@@ -1,6 +1,7 @@
 // A dialog that stays open while its action runs, even if the view behind it changes.
 
 import { html, render, useLayoutEffect, useRef } from './preact.js';
+import { failureText } from './failure-text.js';
 import { refresh } from './refresh.js';
 import { StoreHint } from './store.js';
 
@@ -67,9 +68,6 @@ export function submitted(event) {
   }
   return fields;
 }
-
-/** @param {Error & { status?: number }} error */
-export const failureText = (error) => (error.status ? error.message : 'The application is not responding. It is safe to try again.');
 
 /** @param {{ error?: Error & { status?: number } }} props */
 export const Failure = ({ error }) => error && html`<p class="warning" role="alert">${failureText(error)}</p>`;

@@ -6,4 +6,4 @@ const { preact, preactHooks, htm } = globalThis;
 
 export const html = htm.bind(preact.h);
 export const { render } = preact;
-export const { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } = preactHooks;
+export const { useCallback, useEffect, useErrorBoundary, useLayoutEffect, useMemo, useRef, useState } = preactHooks;

@@ -2,6 +2,7 @@
 
 import { html, useLayoutEffect, useRef, useState } from './preact.js';
 import { actionsEnabled, mayAct } from './access.js';
+import { failureText } from './failure-text.js';
 import { refresh } from './refresh.js';
 import { StoreHint } from './store.js';
 
@@ -52,7 +53,7 @@ export function Question() {
     try {
       setMessage(await action.run(audit));
     } catch (error) {
-      setMessage(error.status ? error.message : 'The application is not responding. It is safe to try again.');
+      setMessage(failureText(error));
     }
     refresh();
   }

@@ -3,7 +3,7 @@
 import { html } from './preact.js';
 import { get, post } from './api.js';
 import { ConcurrencyKey } from './concurrency-key.js';
-import { failureText } from './dialog.js';
+import { failureText } from './failure-text.js';
 import { Act, act, announce, mayAct } from './question.js';
 import { refresh } from './refresh.js';
 

@@ -2,6 +2,7 @@
 
 import { useEffect, useRef, useState } from './preact.js';
 import { get } from './api.js';
+import { readFailureText } from './failure-text.js';
 import { refreshes } from './refresh.js';
 
 /** @typedef {Record<string, string | undefined>} Criteria */
@@ -125,8 +126,7 @@ async function step(filter, before) {
     const scanned = before.scanned + found.scanned;
     return { ...found, items, scanned, status: found.next && !isFull(items, scanned) ? 'searching' : 'done' };
   } catch (error) {
-    const { status, message } = /** @type {Error & { status?: number }} */ (error);
-    return { ...before, status: 'stopped', error: status ? message : 'The application is not responding.' };
+    return { ...before, status: 'stopped', error: readFailureText(/** @type {Error} */ (error)) };
   }
 }
 
