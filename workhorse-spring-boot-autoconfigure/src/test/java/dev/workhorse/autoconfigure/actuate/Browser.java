@@ -182,6 +182,13 @@ final class Browser implements AutoCloseable {
 		}, (clicked) -> clicked);
 	}
 
+	void press(String key, int code) throws Exception {
+		for (String type : List.of("keyDown", "keyUp")) {
+			call("Input.dispatchKeyEvent", Map.of("type", type, "key", key, "windowsVirtualKeyCode", code, "text",
+					(key.equals("Enter") && type.equals("keyDown")) ? "\r" : ""));
+		}
+	}
+
 	void type(String field, String text) throws Exception {
 		run("document.querySelector('[name=\"%s\"]').focus()".formatted(field));
 		run("document.activeElement.select?.()");

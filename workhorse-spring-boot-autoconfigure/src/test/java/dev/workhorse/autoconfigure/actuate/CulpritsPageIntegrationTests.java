@@ -212,7 +212,8 @@ class CulpritsPageIntegrationTests {
 		fallBehind(1, QUEUE + "concurrency=1");
 		this.workers.pass(MINUTE);
 		this.issues.read("late", NextStep.BLOCKED);
-		assertThat(this.issues.headlines()).containsExactly("Stopped: default hangs and is late", "Warning: 1 × mail failed");
+		assertThat(this.issues.headlines()).containsExactly("Stopped: default hangs and is late",
+				"Warning: 1 × mail failed");
 		assertThat(this.issues.button()).as("for one stuck job").isEqualTo("Abort and run again…");
 	}
 
@@ -361,7 +362,8 @@ class CulpritsPageIntegrationTests {
 		this.issues.read("retrying", NextStep.RETRYING);
 		assertThat(this.issues.button()).isEqualTo("View");
 		assertThat(this.browser.awaitText("Seven issues")).contains("done in about 3 min");
-		assertThat(this.issues.headlines()).startsWith("Stopped: No handler for report", "Stopped: pdf hangs and is late");
+		assertThat(this.issues.headlines()).startsWith("Stopped: No handler for report",
+				"Stopped: pdf hangs and is late");
 		assertOneColumnOfButtonsWithOnlyTheFirstFilled();
 		page.inspect("seven-issues");
 		assertThat(issuesInView(1280, 720)).isEqualTo(7);
@@ -375,17 +377,23 @@ class CulpritsPageIntegrationTests {
 			for (int width : List.of(1440, 390)) {
 				this.browser.look(width, 800, dark);
 				this.browser.screenshot("seven-issues-%d-%s".formatted(width, (dark) ? "dark" : "light"));
-				assertThat(Set.copyOf(ofButtons("`${button.getBoundingClientRect().left} ${button.offsetWidth}`"))).hasSize(1);
+				assertThat(Set.copyOf(ofButtons("`${button.getBoundingClientRect().left} ${button.offsetWidth}`")))
+					.hasSize(1);
 				assertThat(ofButtons("button.scrollWidth <= button.clientWidth")).containsOnly("true");
-				assertThat(ofButtons("getComputedStyle(button).backgroundColor === getComputedStyle(button.closest('ul')).backgroundColor"))
+				assertThat(ofButtons(
+						"getComputedStyle(button).backgroundColor === getComputedStyle(button.closest('ul')).backgroundColor"))
 					.containsExactly("false", "true", "true", "true", "true", "true", "true");
 			}
 		}
 	}
 
 	private List<String> ofButtons(String expression) throws Exception {
-		return this.browser.run("[...document.querySelectorAll('.issues .buttons > *')].map((button) => %s).join('\\n')".formatted(expression))
-			.asText().lines().toList();
+		return this.browser
+			.run("[...document.querySelectorAll('.issues .buttons > *')].map((button) => %s).join('\\n')"
+				.formatted(expression))
+			.asText()
+			.lines()
+			.toList();
 	}
 
 	private int issuesInView(int width, int height) throws Exception {

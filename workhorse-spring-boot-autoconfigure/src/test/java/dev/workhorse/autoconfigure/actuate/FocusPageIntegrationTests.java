@@ -59,7 +59,7 @@ class FocusPageIntegrationTests {
 	void escapeAndGoBackReturnToTheButton(String button) throws Exception {
 		this.browser = page.open("queue/default");
 		open(button);
-		press("Escape", 27);
+		this.browser.press("Escape", 27);
 		awaitFocus(button);
 		open(button);
 		this.browser.run("document.querySelector('dialog .buttons [type=button]').click()");
@@ -108,7 +108,7 @@ class FocusPageIntegrationTests {
 		this.jobs.resume("default");
 		update();
 		this.browser.awaitText("Pause…");
-		press("Escape", 27);
+		this.browser.press("Escape", 27);
 		awaitFocus("Pause…");
 	}
 
@@ -122,10 +122,10 @@ class FocusPageIntegrationTests {
 		open("Dismiss…");
 		this.browser.fill("Your name", "ada");
 		this.browser.fill("Reason", "ticket 4711");
-		press("Enter", 13);
+		this.browser.press("Enter", 13);
 		this.browser.awaitText("1 job dismissed.");
 		awaitFocus("Close");
-		press("Enter", 13);
+		this.browser.press("Enter", 13);
 		Polling.await("one row")
 			.until(() -> this.browser.run("document.querySelectorAll('td.buttons').length").asInt() == 1);
 		awaitFocus("Dismiss…");
@@ -155,16 +155,9 @@ class FocusPageIntegrationTests {
 		this.browser
 			.run("[...document.querySelectorAll('button')].find(({ innerText }) => innerText.startsWith('%s')).focus()"
 				.formatted(button));
-		press("Enter", 13);
+		this.browser.press("Enter", 13);
 		Polling.await("a dialog")
 			.until(() -> this.browser.run("Boolean(document.activeElement.closest('dialog[open]'))").asBoolean());
-	}
-
-	private void press(String key, int code) throws Exception {
-		for (String type : List.of("keyDown", "keyUp")) {
-			this.browser.call("Input.dispatchKeyEvent", Map.of("type", type, "key", key, "windowsVirtualKeyCode", code,
-					"text", (key.equals("Enter") && type.equals("keyDown")) ? "\r" : ""));
-		}
 	}
 
 	private void update() throws Exception {

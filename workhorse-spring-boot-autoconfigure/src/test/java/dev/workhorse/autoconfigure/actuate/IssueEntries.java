@@ -33,7 +33,12 @@ final class IssueEntries {
 			.until(() -> Internals.of(this.page.bean(Workhorse.class)).reports().issues().find().items(),
 					(found) -> found.stream().anyMatch(expected));
 		// The page shows only the end of a job's id.
-		this.step = findings.stream().filter(expected).findFirst().orElseThrow().advice().step()
+		this.step = findings.stream()
+			.filter(expected)
+			.findFirst()
+			.orElseThrow()
+			.advice()
+			.step()
 			.replaceAll("(?<= )\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-", "");
 		this.page.open("overview").awaitText(this.step);
 		return this.step;
@@ -79,7 +84,8 @@ final class IssueEntries {
 	 * Return the labels of the buttons that the folded row shows besides "More".
 	 */
 	String button() throws Exception {
-		return ofEntries(".flatMap((issue) => [...issue.querySelectorAll('.buttons > *')]).map((button) => button.innerText).join()")
+		return ofEntries(
+				".flatMap((issue) => [...issue.querySelectorAll('.buttons > *')]).map((button) => button.innerText).join()")
 			.asText();
 	}
 
