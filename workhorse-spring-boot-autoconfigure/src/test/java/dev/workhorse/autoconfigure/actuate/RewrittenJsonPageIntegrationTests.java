@@ -7,6 +7,7 @@ import java.util.Map;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.docs.GsonConfiguration;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
@@ -19,7 +20,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.SpringBootConfiguration;
-import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -85,7 +85,7 @@ class RewrittenJsonPageIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(classes = { LimitedEnvelope.class, GsonForTheApplication.class })
+	@ValueSource(classes = { LimitedEnvelope.class, GsonConfiguration.class })
 	void pageWorksOnceTheActuatorIsLeftAlone(Class<?> setup) throws Exception {
 		start(setup, SNAKE_CASE);
 		open("", WELL);
@@ -145,24 +145,6 @@ class RewrittenJsonPageIntegrationTests {
 		GsonHttpMessageConverter gsonConverter() {
 			return new GsonHttpMessageConverter();
 		}
-
-	}
-
-	static class GsonForTheApplication {
-
-		// tag::gson[]
-		@Bean
-		GsonHttpMessageConverter gsonConverter() {
-			return new GsonHttpMessageConverter() {
-
-				@Override
-				protected boolean supports(Class<?> type) {
-					return !OperationResponseBody.class.isAssignableFrom(type);
-				}
-
-			};
-		}
-		// end::gson[]
 
 	}
 
