@@ -6,13 +6,17 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.Debounce;
+import dev.workhorse.EnqueueOptions;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.EventMatch;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.internal.operations.AbstractStoreTests;
+import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.QueuePart;
+import dev.workhorse.operations.SearchHit;
 import dev.workhorse.recurring.Recurrence;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -85,6 +89,34 @@ class PostponedBehindPauseIntegrationTests extends AbstractStoreTests {
 		runOccurrence("sweep");
 		reinstate();
 		assertThat(state(first)).isEqualTo(JobState.SUCCEEDED);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void jobThatNothingCanReplaceAwaitsARetryLikeAnyPostponedJob(boolean hasIdempotencyKey) {
+		EnqueueOptions options = hasIdempotencyKey ? EnqueueOptions.idempotencyKey("transfer-1") : NOW;
+		UUID transfer = this.node.queue().enqueue("transfer", "first", options.concurrencyKey("acme"));
+		runDue();
+		this.check = (job) -> suspend(Duration.ZERO);
+		advanceAndRun(HOUR);
+		assertThat(this.jobs.stream(JobSearch.all().retrying())).extracting(SearchHit::id).containsExactly(transfer);
+		assertThat(job(transfer).attempt()).isZero();
+		reinstate();
+		assertThat(this.effects).containsExactly("debit first", "credit first");
+	}
+
+	@Test
+	void debouncedJobFinishesBeforeItsFollowUp() {
+		EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset("account", HOUR).followUp())
+			.concurrencyKey("acme");
+		this.node.queue().enqueue("transfer", "first", options);
+		advanceAndRun(HOUR);
+		this.check = (job) -> suspend(Duration.ZERO);
+		advanceAndRun(HOUR);
+		this.node.queue().enqueue("transfer", "second", options);
+		reinstate();
+		advanceAndRun(HOUR);
+		assertThat(this.effects).isEqualTo(BOTH);
 	}
 
 	@Test
