@@ -1,5 +1,7 @@
 package dev.workhorse.production;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -88,6 +91,27 @@ class ReadOnlyCallerIntegrationTests {
 			assertRefused(() -> node.jobs.releaseDigest(key.scope(), key.digest(), AUDIT));
 			assertRefused(() -> schedules.resume("yearly"));
 			assertRefused(() -> conductor.cancel("unhandled", InvokeOptions.latest("product"), AUDIT));
+		});
+	}
+
+	@Test
+	void firstLookupOfAKeyNeedsNoPrimary() {
+		DataSource unreachable = new DelegatingDataSource(this.primary) {
+
+			@Override
+			public Connection getConnection() throws SQLException {
+				throw new SQLException("The primary is down", "08001");
+			}
+
+		};
+		DataSource routing = routing(unreachable);
+		Workhorse client = Workhorse.builder(routing).build();
+		TransactionTemplate readOnly = new TransactionTemplate(new JdbcTransactionManager(routing));
+		readOnly.setReadOnly(true);
+		route.set(this.standby);
+		readOnly.executeWithoutResult((status) -> {
+			assertThat(client.conductor().findUnfinished("unhandled", InvokeOptions.latest("product"))).isEmpty();
+			assertThat(client.jobs().stream(JobSearch.all().matching("product"))).isEmpty();
 		});
 	}
 

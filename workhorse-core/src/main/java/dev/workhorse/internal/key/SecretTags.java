@@ -35,7 +35,7 @@ final class SecretTags {
 	 */
 	static void requireKnown(CallerTransaction transaction, byte[] tag) {
 		MapSqlParameterSource values = new MapSqlParameterSource().addValue("tag", tag, Types.BINARY);
-		if (!transaction.onPrimary().query(FIND_UNKNOWN_TAG, values, (row, index) -> true).isEmpty()) {
+		if (!transaction.query(FIND_UNKNOWN_TAG, values, (row, index) -> true).isEmpty()) {
 			throw new KeySecretException(
 					("Schema '%1$s' has keys that were hashed with another secret, so their repeats would be "
 							+ "accepted as new. This happens when data is loaded without the table key_secret. Stop all nodes, replace the row "
