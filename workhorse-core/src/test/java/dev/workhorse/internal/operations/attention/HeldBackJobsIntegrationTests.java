@@ -90,26 +90,30 @@ class HeldBackJobsIntegrationTests extends AbstractProviderTests {
 	}
 
 	@Test
-	void backlogInFrontOfTheScheduleDoesNotHideItsHandler() {
+	void backlogBesideTheScheduleKeepsItsOwnAdvice() {
 		hangInARun(this.timed, FIXED_DELAY);
 		addABacklog();
 		this.fleet.pass(MINUTE);
+		Finding late = this.fleet.late();
+		assertThat(late.kind()).isEqualTo(Kind.LATE);
+		assertThat(late.backlog()).isNotNull();
+		assertThat(kinds()).contains("lingering-handler");
+	}
+
+	@Test
+	void jobsThatAreNewPausedOrWithoutAHandlerAreNoBacklog() {
+		hangInARun(this.timed, FIXED_DELAY);
+		this.jobs.partPauses().pause(QueuePart.ofType("default", "sms"), ADA);
+		this.web.queue().enqueue("sms", "x");
+		this.web.queue().enqueue("fax", "x");
+		this.fleet.pass(MINUTE);
+		addABacklog();
 		assertAdviceToRelease();
 	}
 
 	@Test
-	void pausedScheduleLeavesABacklogItsOwnAdvice() {
-		hangInARun(this.timed, FIXED_DELAY);
-		addABacklog();
-		this.fleet.pass(MINUTE);
-		this.jobs.partPauses().pause(QueuePart.ofType("default", "mail"), ADA);
-		assertThat(this.fleet.late().kind()).isEqualTo(Kind.LATE);
-	}
-
-	@Test
-	void handlerThatHasJustLostItsAttemptLeavesABacklogItsOwnAdvice() {
+	void handlerThatHasJustLostItsAttemptMayStillReturn() {
 		UUID run = hangInARun(this.mail, FIXED_DELAY);
-		addABacklog();
 		this.fleet.pass(BEAT.multipliedBy(2));
 		abort(run);
 		assertThat(this.fleet.late().kind()).isEqualTo(Kind.LATE);
@@ -159,7 +163,6 @@ class HeldBackJobsIntegrationTests extends AbstractProviderTests {
 		return this.web.conductor().invoke("mail", "x", InvokeOptions.latest("account"));
 	}
 
-	// Jobs with a concurrency key come first among the ready ones.
 	private void addABacklog() {
 		for (int key = 0; key < 3; key++) {
 			this.web.queue().enqueue("export", "x", EnqueueOptions.defaults().concurrencyKey("tenant-" + key));
@@ -170,7 +173,7 @@ class HeldBackJobsIntegrationTests extends AbstractProviderTests {
 		Finding late = this.fleet.late();
 		assertThat(late.kind()).isEqualTo(Kind.LATE_BEHIND_HANG);
 		assertThat(late.hasStopped()).isTrue();
-		assertThat(late.issue().nextStep()).startsWith("Its jobs wait for a handler of their key or schedule")
+		assertThat(late.issue().nextStep()).startsWith("A job of type mail waits for a handler of its key or schedule")
 			.endsWith(NextStep.BLOCKED_BY_LINGERING.text());
 		assertThat(kinds()).contains("lingering-handler");
 	}
