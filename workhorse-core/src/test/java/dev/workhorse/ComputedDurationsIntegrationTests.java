@@ -163,7 +163,8 @@ class ComputedDurationsIntegrationTests {
 	void overdueRepeatGetsTheFirstJob() {
 		EnqueueOptions.Schedulable once = EnqueueOptions.idempotencyKey(this.type);
 		assertThat(this.caller.queue().enqueue(this.type, 1, once.delay(Duration.ofSeconds(-1))))
-			.isEqualTo(this.caller.queue().enqueue(this.type, 1, once.delay(Duration.ofSeconds(-2))));
+			.isEqualTo(this.caller.queue().enqueue(this.type, 1, once.delay(Duration.ofSeconds(-2))))
+			.isEqualTo(this.caller.queue().enqueue(this.type, 1, once));
 	}
 
 	@Test

@@ -237,6 +237,7 @@ class AwaitIntegrationTests {
 				.isInstanceOf(AwaitTimeoutException.class);
 			this.worker.run(job);
 			assertThat(this.workflows.await(job, Quotient.class, timeout)).isEqualTo(new Quotient(15));
+			assertThat(this.workflows.awaitAsync(job, Quotient.class, timeout).join()).isEqualTo(new Quotient(15));
 		}
 	}
 

@@ -41,7 +41,7 @@ public final class JobResults {
 
 	<T> @Nullable T await(UUID jobId, Class<T> type, Duration requested) {
 		validateAwait(jobId, type, requested);
-		Duration timeout = zeroIfOver(requested);
+		Duration timeout = (requested.isNegative()) ? Duration.ZERO : requested;
 		long start = System.nanoTime();
 		CompletableFuture<EndedJob> ended = this.awaited.register(jobId);
 		EndedJob job = null;
@@ -93,9 +93,13 @@ public final class JobResults {
 		return (found.isEmpty()) ? null : found.get(0);
 	}
 
-	<T> CompletableFuture<@Nullable T> awaitAsync(UUID jobId, Class<T> type, Duration requested) {
-		validateAwait(jobId, type, requested);
-		Duration timeout = zeroIfOver(requested);
+	<T> CompletableFuture<@Nullable T> awaitAsync(UUID jobId, Class<T> type, Duration timeout) {
+		validateAwait(jobId, type, timeout);
+		// The timeout below would always come before the first query.
+		if (timeout.compareTo(Duration.ofMillis(1)) < 0) {
+			return CompletableFuture.<@Nullable T>supplyAsync(() -> await(jobId, type, timeout),
+					ResultThreads.EXECUTOR);
+		}
 		long start = System.nanoTime();
 		CompletableFuture<EndedJob> ended = this.awaited.register(jobId)
 			.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -116,10 +120,6 @@ public final class JobResults {
 		});
 		this.awaited.readSoon(jobId);
 		return result;
-	}
-
-	private static Duration zeroIfOver(Duration timeout) {
-		return (timeout.isNegative()) ? Duration.ZERO : timeout;
 	}
 
 	private void validateAwait(@Nullable UUID jobId, @Nullable Class<?> type, @Nullable Duration timeout) {
