@@ -111,6 +111,7 @@ class IncidentPageIntegrationTests {
 			.contains("RetryLaterException", "Too many requests", "Each job has been postponed once so far")
 			.doesNotContain("failed attempts in the last hour");
 		page.bean(Shop.class).down = false;
+		page.unfoldIssues();
 		browser.click("Retry all now");
 		page.completeBulkAction("Run 10 jobs now");
 		Polling.await("the jobs")

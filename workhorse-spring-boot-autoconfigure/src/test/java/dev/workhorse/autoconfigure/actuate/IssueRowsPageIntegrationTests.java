@@ -21,6 +21,7 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueuePart;
 import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AfterEach;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.SpringBootConfiguration;
@@ -96,11 +98,14 @@ class IssueRowsPageIntegrationTests {
 		failThreeTimes(keys);
 		this.workers.pass(Duration.ofMinutes(10));
 
-		this.rows.read("default is late. The key key-0 is blocked.");
+		this.rows.read("default is late by");
+		assertThat(this.rows.text().contains("The key key-0 is blocked.")).isEqualTo(keys == 1);
 		assertThat(this.jobs.issues().items()).extracting(Issue::kind).containsExactlyInAnyOrder("retrying", "late");
 		assertThat(this.rows.headlines()).singleElement().asString().contains(keys + " × mail");
 		assertThat(this.rows.text()).contains("No such mailbox", "retry them now");
 		page.inspect("blocked-key");
+		assertThat(page.unfoldIssues()).contains("It is ordered", "Pause key…").containsOnlyOnce(keys + " × mail");
+		page.inspect("blocked-key-unfolded");
 		this.repaired = true;
 		this.rows.choose("Retry all now…");
 		page.completeBulkAction("Run " + keys + " job");
@@ -115,7 +120,7 @@ class IssueRowsPageIntegrationTests {
 		this.workers.deploy(List.of(this.mail), ORDERED);
 		this.workers.pass(Duration.ofMinutes(10));
 
-		this.rows.read("default is late. The key acme is blocked.");
+		this.rows.read("The key acme is blocked.");
 		assertThat(this.rows.headlines()).containsExactly("Stopped: No handler for fax");
 		this.workers.add(List.of(HandlerDefinition.of("fax", String.class, (name, job) -> this.done.add(name))),
 				ORDERED);
@@ -126,14 +131,14 @@ class IssueRowsPageIntegrationTests {
 	@Test
 	void queueThatWaitsForAnotherJobKeepsItsRowWithAShortLink() throws Exception {
 		UUID first = enqueue("mail", "first", "acme");
-		enqueue("sms", "next", "acme");
-		enqueue("sms", "bad", "globex");
-		HandlerDefinition waiting = HandlerDefinition.of("mail", String.class,
-				(name, job) -> job.awaitEvent("reply", EventMatch.of("replied"), String.class));
-		HandlerDefinition failing = HandlerDefinition.of("sms", String.class, (name, job) -> {
-			throw new IllegalStateException("No such number");
-		}).retryPolicy(RetryPolicy.fixed(HOUR));
-		this.workers.deploy(List.of(waiting, failing), ORDERED);
+		enqueue("mail", "next", "acme");
+		enqueue("mail", "bad", "globex");
+		this.workers.deploy(List.of(HandlerDefinition.of("mail", String.class, (name, job) -> {
+			if (name.equals("bad")) {
+				throw new IllegalStateException("No such mailbox");
+			}
+			return job.awaitEvent("reply", EventMatch.of("replied"), String.class);
+		}).retryPolicy(RetryPolicy.fixed(HOUR))), ORDERED);
 		failThreeTimes(1);
 		this.workers.pass(Duration.ofMinutes(10));
 
@@ -142,6 +147,16 @@ class IssueRowsPageIntegrationTests {
 		assertThat(this.rows.text()).doesNotContain(first.toString());
 		this.browser.click(first.toString().substring(24));
 		Polling.await("the job").until(() -> this.browser.run("document.title").asText().contains(first.toString()));
+	}
+
+	@Test
+	void idThatNamesAScheduleIsShownWhole() throws Exception {
+		String name = UUID.randomUUID().toString();
+		this.workers.deploy(List.of(this.mail));
+		page.bean(RecurringJobs.class).put(name, "mail", "team", Recurrence.every(HOUR));
+		page.bean(RecurringJobs.class).pause(name, new Audit("bob", "holiday"));
+		this.rows.read("Resume what is paused: " + name);
+		assertThat(this.rows.button()).isEqualTo("View");
 	}
 
 	@Test
@@ -172,16 +187,19 @@ class IssueRowsPageIntegrationTests {
 	}
 
 	@Test
-	void retryingParentsLeadToTheirChildren() throws Exception {
+	void retryingParentsShareTheRowOfTheirChildren() throws Exception {
 		for (int order = 0; order < 39; order++) {
 			enqueue("order", "bad " + order, "acme");
 		}
 		this.workers.deploy(List.of(this.order, this.mail.maxAttempts(1)));
 		awaitCount(39, "job_run where state = 'scheduled'");
 
-		this.rows.read("retrying", NextStep.CHILD_FAILED);
-		assertThat(this.rows.button()).isEqualTo("Show children");
-		this.rows.choose("Show children");
+		this.rows.read("39 × order are being retried because of them.");
+		assertThat(this.rows.headlines()).contains("Failing: 39 × mail failed")
+			.noneMatch((row) -> row.contains("order"));
+		assertThat(this.rows.button()).isEqualTo("View");
+		page.inspect("failed-children");
+		this.rows.choose("View");
 		this.browser.awaitText("By error");
 		this.repaired = true;
 		this.browser.click("Run 39 again…");
@@ -190,15 +208,21 @@ class IssueRowsPageIntegrationTests {
 		assertThat(this.jobs.countFinished()).containsEntry(JobState.SUCCEEDED, 78L);
 	}
 
-	@Test
-	void failedParentLeadsToItsDismissedChild() throws Exception {
+	@ParameterizedTest
+	@CsvSource({ "1, failed, CHILD_NOT_LISTED", "9, retrying, CHILD_FAILED" })
+	void parentLeadsToItsDismissedChild(int attempts, String kind, NextStep step) throws Exception {
 		enqueue("order", "bad", "acme");
-		this.workers.deploy(List.of(this.order.maxAttempts(1), this.mail.maxAttempts(1)));
-		awaitCount(2, "job_outcome where state = 'failed'");
+		this.workers.deploy(List.of(this.order.maxAttempts(attempts), this.mail.maxAttempts(1)));
+		if (attempts > 1) {
+			failThreeTimes(1);
+		}
+		else {
+			awaitCount(2, "job_outcome where state = 'failed'");
+		}
 		this.jobs.dismiss(this.jdbc.queryForObject("select id from workhorse.job where type = 'mail'", UUID.class),
 				new Audit("bob", "by mistake"));
 
-		this.rows.read("failed", NextStep.CHILD_NOT_LISTED);
+		this.rows.read(kind, step);
 		assertThat(this.rows.button()).isEqualTo("Show children");
 		this.rows.choose("Show children");
 		this.browser.click("confirmation");
@@ -229,6 +253,17 @@ class IssueRowsPageIntegrationTests {
 		this.browser.press("Enter", 13);
 		page.completeBulkAction("Run 1 job again");
 		awaitNoIssue();
+	}
+
+	@Test
+	void headlineShowsTheStartOfALongType() throws Exception {
+		String type = "com.example.billing.invoices.InvoiceFinalizationListener.onCustomerSubscriptionRenewedEvent";
+		page.bean(Queue.class).enqueue(type, "", EnqueueOptions.defaults().maxAttempts(1));
+		this.workers.deploy(List.of(HandlerDefinition.of(type, String.class, (name, job) -> Integer.parseInt(name))));
+		this.rows.read("failed", NextStep.FAILED);
+		assertThat(this.browser.run("document.querySelector('.headline strong').getClientRects()[0].width").asInt())
+			.isGreaterThan(500);
+		page.inspect("long-type");
 	}
 
 	@Test

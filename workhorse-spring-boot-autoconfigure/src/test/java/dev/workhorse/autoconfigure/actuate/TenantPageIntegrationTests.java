@@ -87,9 +87,10 @@ class TenantPageIntegrationTests {
 		page.inspect("retrying-jobs");
 		browser.click("Stores");
 
-		// The drill: three clicks.
+		// The drill: four clicks.
 		browser.click("10 × crm.sync are being retried");
-		assertThat(browser.awaitText("Retry all now")).contains("Each job has failed once so far");
+		browser.awaitText("Each job has failed once so far");
+		browser.click("More");
 		page.bean(Tenants.class).down = false;
 		browser.click("Retry all now");
 		page.completeBulkAction("Run 10 jobs now");

@@ -91,6 +91,7 @@ class WorkhorsePageIntegrationTests {
 		TestJobStore.awaitFinished(shop, second);
 		browser.open(address(shop, ""));
 		browser.awaitText("2 × declines failed");
+		browser.click("More");
 		browser.click("Run 2 again…");
 		browser.awaitText("Run 2 jobs again?");
 		browser.type("by", "ada");

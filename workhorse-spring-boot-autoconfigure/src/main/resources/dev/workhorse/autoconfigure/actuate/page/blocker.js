@@ -1,23 +1,41 @@
-// Finds the issue about the job that blocks an ordered key, so that the late queue can share its row.
+// Finds the issue about the job that a late ordered queue or a retrying parent waits for, so that both can share a row.
 
 import { get } from './api.js';
 
 /** @typedef {import('./incidents.js').Issue} Issue */
-/** @typedef {{ type: string, errorType?: string, cause?: string }} Blocker */
+/** @typedef {{ type: string, failed: boolean, errorType?: string, cause?: string }} Blocker */
+
+/** If a job is gone, the issue that has waited for it keeps its own row. @param {string} id */
+const diagnose = (id) => get(`diagnoses/${id}`).catch(() => undefined);
+
+/** @param {Issue} issue */
+async function blockerId({ kind, culprit, advice, details }) {
+  if (kind === 'retrying' && advice.remedy === 'look-at-children') {
+    /** @type {import('./children.js').Child[] | undefined} */
+    const children = (await diagnose(details.latestJob))?.children.items;
+    return children?.find(({ state }) => state === 'failed')?.id;
+  }
+  return culprit?.measure === 'order' ? culprit.jobId : undefined;
+}
 
 /**
- * Adds the type and the last error of the job that a late queue waits for. If that job is gone, the queue keeps its own row.
+ * Adds the type and the last error of the job that an issue's jobs wait for.
  * @param {Issue} issue
  * @returns {Promise<Issue>}
  */
 export async function withBlocker(issue) {
-  const job = issue.culprit?.measure === 'order' && await get(`diagnoses/${issue.culprit.jobId}`).catch(() => undefined);
-  return job ? { ...issue, blocker: { type: job.type, errorType: job.errors.at(-1)?.type, cause: job.failedAttempts.at(-1)?.cause } } : issue;
+  const id = await blockerId(issue);
+  const job = id && await diagnose(id);
+  return job ? {
+    ...issue,
+    blocker: { type: job.type, failed: issue.kind === 'retrying', errorType: job.errors.at(-1)?.type, cause: job.failedAttempts.at(-1)?.cause },
+  } : issue;
 }
 
-/** @type {(details: import('./error.js').Failure, blocker: Blocker) => boolean} */
-const hasSameError = (details, { errorType, cause }) => details.errorType === errorType && (details.cause ?? null) === (cause ?? null);
+/** @type {(issue: Issue, blocker: Blocker) => boolean} */
+const hasItsError = ({ kind, details }, { failed, errorType, cause }) => kind === (failed ? 'failed' : 'retrying')
+  && details.errorType === errorType && (details.cause ?? null) === (cause ?? null);
 
-/** @type {(late: Issue, all: Issue[]) => Issue | undefined} */
+/** @type {(issue: Issue, all: Issue[]) => Issue | undefined} */
 export const issueOfBlocker = ({ queue, blocker }, all) => blocker && all.find((other) => other.type === blocker.type
-  && (other.kind === 'retrying' ? hasSameError(other.details, blocker) : other.kind === 'unhandled' && other.queue === queue));
+  && (other.kind === 'unhandled' ? other.queue === queue : hasItsError(other, blocker)));

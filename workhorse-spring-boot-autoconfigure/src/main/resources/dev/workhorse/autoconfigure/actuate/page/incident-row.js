@@ -7,6 +7,7 @@ import { situation } from './incidents.js';
 import { entry } from './issue-entry.js';
 import { usable } from './issue-list.js';
 
+/** @typedef {import('./incidents.js').Issue} Issue */
 /** @typedef {import('./issue-list.js').Entry} Entry */
 /** @typedef {(incident: import('./incidents.js').Incident, entries: Entry[], queues: import('./queue.js').Queue[]) => Entry} Describe */
 
@@ -33,9 +34,15 @@ function node({ issues }, [worst]) {
     ...worst,
     summary: `${many(types, 'job type')} fail on ${issues[0].culprit?.name}`,
     after: html` – for example, ${worst.summary}${worst.after}`,
-    buttons: usable(worst.buttons)[0],
   } : worst;
 }
+
+/**
+ * Says what waits for the jobs of an issue. A late queue names only one blocked key, so that is left out if several jobs block.
+ * @type {(issue: Issue, entry: Entry, root: Issue) => unknown[]}
+ */
+const consequence = ({ kind }, { summary, after, facts }, root) => (kind === 'late'
+  ? [html`${summary}${after}.`, ...root.jobs === 1 ? [facts].flat() : []] : [`${summary} because of them.`]);
 
 /** @type {Record<string, Describe>} */
 const CAUSES = { hang, node };
@@ -50,13 +57,15 @@ export function row(incident, queues, nodes) {
   const { key, cause, urgency, issues, blocked } = incident;
   const entries = issues.map((issue) => entry(issue, queues, nodes));
   const described = CAUSES[cause]?.(incident, entries, queues) ?? entries[0];
-  const late = blocked.map((issue) => entry(issue, queues, nodes));
-  const members = [...entries, ...late];
+  const waiting = blocked.map((issue) => entry(issue, queues, nodes));
+  const several = entries.length > 1;
   return {
     ...described,
     key,
     urgency,
-    facts: [...late.flatMap(({ summary, facts }) => [`${summary}.`, facts]), described.facts].flat(),
-    members: members.length > 1 ? members : undefined,
+    facts: [...waiting.map((each, index) => consequence(blocked[index], each, issues[0])), described.facts].flat(),
+    // Each member has its own buttons and figure.
+    ...several && { buttons: usable(described.buttons)[0], figure: undefined },
+    members: [...several ? entries : [], ...waiting],
   };
 }

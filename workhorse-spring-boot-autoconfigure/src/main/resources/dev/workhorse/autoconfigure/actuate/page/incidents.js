@@ -10,7 +10,7 @@ import { byUrgency, isIntended, urgencyOf } from './urgency.js';
  *   culprit?: import('./culprit.js').Culprit, backlog?: import('./backlog.js').Backlog, blocker?: import('./blocker.js').Blocker,
  *   page?: { situation: string, urgency: string }, alike?: Issue[] }} Issue A node of 0.8.0 behind the same address sends no `page`.
  * @typedef {{ key: string, cause: string, urgency: string, issues: Issue[], blocked: Issue[], paused?: boolean }} Incident
- *   Its most urgent issue comes first. `blocked` has the ordered queues that are late because they wait for one of its jobs.
+ *   Its most urgent issue comes first. `blocked` has the issues of the queues and parents that wait for its jobs.
  */
 
 const HANGS = ['hanging', 'late-behind-hang', 'lingering-handler', 'released-handler'];
@@ -64,8 +64,11 @@ function causeOf(issue, hangs) {
 export function incidents(all) {
   const distinct = groupBy(byUrgency(all).filter((issue) => !isIntended(issue)), identity).map((alike) => ({ ...alike[0], alike }));
   const hangs = distinct.filter(isHang);
-  /** @param {Issue} issue */
-  const rootCause = (issue) => causeOf(issueOfBlocker(issue, distinct) ?? issue, hangs);
+  /** @type {(issue: Issue) => { cause: string, key: string }} A queue can wait for a parent, which waits for its child. */
+  const rootCause = (issue) => {
+    const blocker = issueOfBlocker(issue, distinct);
+    return blocker ? rootCause(blocker) : causeOf(issue, hangs);
+  };
   return groupBy(distinct, (issue) => rootCause(issue).key).map((members) => ({
     ...rootCause(members[0]),
     urgency: urgencyOf(members[0]),

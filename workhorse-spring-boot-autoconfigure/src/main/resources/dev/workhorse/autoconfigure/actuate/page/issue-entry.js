@@ -163,8 +163,7 @@ const REMEDIES = {
   abort,
   resume: ({ culprit }) => look(link('pauses', null, { queue: culprit?.queue }), 'Show pauses'),
   'end-subscription': ({ type }) => look(link('subscriptions', null, { type }), 'Show subscriptions'),
-  // The children of a failed parent need no attention themselves, so Failed does not list them.
-  'look-at-children': ({ kind, details }) => look(kind === 'failed' ? link('job', details.latestJob) : link('failed'), 'Show children'),
+  'look-at-children': ({ details }) => look(link('job', details.latestJob), 'Show children'),
   'look-at-node': () => look(link('nodes'), 'Compare nodes'),
   'raise-limit': ({ queue }) => look(link('queue', queue), 'Limits'),
 };

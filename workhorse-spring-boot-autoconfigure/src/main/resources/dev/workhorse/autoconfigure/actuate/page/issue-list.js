@@ -19,8 +19,18 @@ const sentences = (parts) => (Array.isArray(parts) ? parts : [parts]).filter(Boo
  */
 export const usable = (buttons) => [buttons].flat(Infinity).filter((button) => button && (mayAct || button.type === 'a'));
 
+/** One of several issues in a row that is unfolded. @param {Entry} entry */
+const Member = ({ summary, after, facts, step, more, figure, buttons }) => html`
+  <li>
+    <p><strong>${summary}</strong>${after}</p>
+    <p class="details">${sentences(facts)}</p>
+    <p>${step} <span class="details">${sentences(more)}</span></p>
+    <div class="buttons">${usable(buttons)}</div>
+    ${figure}
+  </li>`;
+
 /** @param {Entry} entry */
-function Item({ urgency, summary, after, facts, step, more, figure, buttons, members }) {
+function Item({ urgency, summary, after, facts, step, more, figure, buttons, members = [] }) {
   const [open, setOpen] = useState(false);
   const [first, ...others] = usable(buttons);
   return html`
@@ -35,7 +45,8 @@ function Item({ urgency, summary, after, facts, step, more, figure, buttons, mem
         <div class="more">
           <p class="details">${sentences(more)}</p>
           ${others.length > 0 && html`<div class="buttons">${others}</div>`}
-          ${members ? html`<${IssueList} items=${members} />` : figure}
+          ${figure}
+          ${members.length > 0 && html`<ul class="issue-members">${members.map((member) => html`<${Member} key=${member.key} ...${member} />`)}</ul>`}
         </div>`}
     </li>`;
 }
