@@ -91,7 +91,7 @@ class WorkhorsePageIntegrationTests {
 		TestJobStore.awaitFinished(shop, second);
 		browser.open(address(shop, ""));
 		browser.awaitText("2 × declines failed");
-		browser.click("More");
+		browser.run("document.querySelector('[aria-label=\"More about: 2 × declines failed\"]').click()");
 		browser.click("Run 2 again…");
 		browser.awaitText("Run 2 jobs again?");
 		browser.type("by", "ada");
