@@ -1,0 +1,174 @@
+package dev.workhorse.internal.durable;
+
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import javax.sql.DataSource;
+
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.handler.Handler;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.JobContext;
+import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.internal.worker.Logs;
+import dev.workhorse.internal.worker.Nodes;
+import dev.workhorse.internal.worker.Waits;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.Polling;
+import dev.workhorse.testsupport.StatementCounter;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.dao.DataAccessResourceFailureException;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The database sees an effect's value only together with the attempt's result, and
+ * refuses one of them. The chaos test found such jobs running without end.
+ */
+@Tag(Kind.EXHAUSTIVE)
+class RefusedEffectsIntegrationTests {
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.unused();
+
+	@AutoClose
+	private final Logs logs = new Logs();
+
+	@AutoClose
+	private final Nodes nodes = new Nodes(database);
+
+	private final String type = database.unique("order");
+
+	private final List<String> charges = new CopyOnWriteArrayList<>();
+
+	private final AtomicBoolean outage = new AtomicBoolean(true);
+
+	// A check quotes the row with its time, so each of its refusals has another message.
+	@BeforeAll
+	static void refuseValues() {
+		database.jdbc().execute("""
+				create table booking (job_id uuid);
+				alter table workhorse.checkpoint add check (value #>> '{}' <> 'bad');
+				create function refuse() returns trigger language plpgsql
+				as $$ begin raise program_limit_exceeded; end $$;
+				create trigger refuse before insert on workhorse.checkpoint
+				for each row when (new.value #>> '{}' = 'large') execute function refuse();
+				alter table workhorse.job_outcome add check (concat(result, error) not like '%secret%');
+				""");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "bad", "large" })
+	void valueThatIsRefusedAtTheCommitFailsItsJob(String value) {
+		UUID id = enqueue(value);
+		startInAnOutage(handler(this::charge).inTransaction());
+		assertFailedByItsEffect(id);
+		assertThat(this.charges).containsExactly(value);
+	}
+
+	@Test
+	void valueThatIsRefusedAfterARollbackFailsItsJob() {
+		UUID id = enqueue("bad");
+		startInAnOutage(handler((value, job) -> database.transaction().execute((status) -> charge(value, job))));
+		assertFailedByItsEffect(id);
+		assertThat(this.charges).containsExactly("bad");
+	}
+
+	@Test
+	void refusedValueFailsOnlyItsOwnJobOfABatch() {
+		UUID refused = enqueue("bad");
+		UUID other = enqueue("good");
+		startInAnOutage(HandlerDefinition
+			.ofBatch(this.type, String.class, 10,
+					(items) -> items.forEach((item) -> charge(item.payload(), item.context())))
+			.inTransaction());
+		assertFailedByItsEffect(refused);
+		this.nodes.await(other, JobState.SUCCEEDED);
+		assertThat(this.charges).containsExactlyInAnyOrder("bad", "good");
+	}
+
+	@Test
+	void effectIsKeptIfOnlyTheResultIsRefused() {
+		UUID id = enqueue("good");
+		startInAnOutage(handler((value, job) -> {
+			charge(value, job);
+			throw new PermanentFailureException("secret");
+		}).inTransaction());
+		this.nodes.await(id, JobState.FAILED);
+		assertThat(this.nodes.job(id).errors().get(0).message()).startsWith("The result of the attempt cannot");
+		assertThat(database.jdbc().queryForList("select from workhorse.checkpoint where job_id = ?", id)).hasSize(1);
+	}
+
+	@Test
+	void jobFailsEvenIfTheErrorThatQuotesItsResultIsRefused() {
+		UUID id = enqueue("secret");
+		this.nodes.start((node) -> node.workOn(this.type, 1).handler(handler((value, job) -> value)));
+		this.nodes.await(id, JobState.FAILED);
+		assertThat(this.nodes.job(id).errors().get(0).message()).startsWith("The result of the attempt cannot");
+	}
+
+	@Test
+	void jobRunsAgainIfEveryOutcomeOfItsAttemptIsRefused() {
+		UUID id = enqueue("good");
+		database.jdbc()
+			.execute("alter table workhorse.job_outcome add check (job_id <> '%s' or attempt > 1)".formatted(id));
+		AtomicInteger runs = new AtomicInteger();
+		this.nodes.start((node) -> node.workOn(this.type, 1).handler(handler((value, job) -> runs.incrementAndGet())));
+		Polling.await("the node to give up").until(() -> !this.logs.containing("so the job runs again").isEmpty());
+		this.nodes.pass(Nodes.LONG_LEASE.multipliedBy(2));
+		this.nodes.await(id, JobState.SUCCEEDED);
+		assertThat(runs).hasValue(2);
+	}
+
+	private String charge(String value, JobContext job) {
+		database.jdbc().update("insert into booking values (?)", job.jobId());
+		return job.effect("charge", String.class, () -> {
+			this.charges.add(value);
+			return value;
+		});
+	}
+
+	private HandlerDefinition handler(Handler<String> handler) {
+		return HandlerDefinition.of(this.type, String.class, handler);
+	}
+
+	private UUID enqueue(String value) {
+		return database.queue().enqueue(this.type, value, EnqueueOptions.defaults().queue(this.type).maxAttempts(3));
+	}
+
+	/**
+	 * Start a node whose worker can store no effect until a handler has stopped waiting.
+	 */
+	private void startInAnOutage(HandlerDefinition handler) {
+		DataSource worker = StatementCounter.on(database.dataSource(), (sql) -> {
+			if (this.outage.get() && sql.contains("insert into workhorse.checkpoint")) {
+				throw new DataAccessResourceFailureException("The connection is lost");
+			}
+		}).dataSource();
+		this.nodes.start((node) -> node.workerDataSource(worker).workOn(this.type, 1).handler(handler));
+		Waits.EFFECT.skipUntil(() -> !this.logs.containing("'charge' of job").isEmpty());
+		this.outage.set(false);
+	}
+
+	private void assertFailedByItsEffect(UUID id) {
+		this.nodes.await(id, JobState.FAILED);
+		assertThat(this.nodes.job(id).errors()).singleElement().satisfies((error) -> {
+			assertThat(error.type()).isEqualTo(PermanentFailureException.class.getName());
+			assertThat(error.message()).startsWith("The value of effect 'charge' cannot be stored");
+		});
+		assertThat(database.jdbc().queryForList("select from booking where job_id = ?", id)).isEmpty();
+	}
+
+}
