@@ -104,6 +104,14 @@ class ConflictAdviceIntegrationTests {
 	}
 
 	@Test
+	void delayThatHasRunOutSinceTheFirstRequestShouldBeARunAt() {
+		EnqueueOptions.Schedulable once = EnqueueOptions.idempotencyKey(database.unique("order"));
+		this.queue.enqueue("ship", 1, once.delay(Duration.ofMillis(123)));
+		assertThat(conflict(() -> this.queue.enqueue("ship", 1, once.delay(Duration.ofMillis(-456)))))
+			.hasMessageContaining("pass the due time to runAt");
+	}
+
+	@Test
 	void lengthFromTheCurrentTimeShouldBeConstant() {
 		Duration hour = Duration.ofHours(1);
 		List<BiFunction<String, Duration, EnqueueOptions>> uses = List.of(
