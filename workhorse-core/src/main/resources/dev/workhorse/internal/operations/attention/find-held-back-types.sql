@@ -29,9 +29,6 @@ where not exists (
   select
   from (select * from workhorse.job_run where state = 'ready' and queue = given.queue limit :max_scanned) as run
   where run.job_id not in (table held) and run.run_at < given.judged_at - :late_ms * interval '1 millisecond'
-    and (run.queue, run.type) not in (
-      select * from unnest(cast(:unhandled_queues as text[]), cast(:unhandled_types as text[]))
-    )
-    and not
-      \ir ../../worker/pause/job-is-paused.part.sql
+    and
+      \ir is-handled-and-not-paused.part.sql
 )

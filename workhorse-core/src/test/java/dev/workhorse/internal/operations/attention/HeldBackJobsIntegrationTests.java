@@ -90,6 +90,15 @@ class HeldBackJobsIntegrationTests extends AbstractProviderTests {
 	}
 
 	@Test
+	void adviceShowsOnlyTheHandlersOfTheTypeThatIsHeldBack() {
+		hangInARun(this.timed, FIXED_DELAY);
+		hang(2, List.of(this.web.queue().enqueue("sms", "x")));
+		this.fleet.pass(MINUTE.multipliedBy(2));
+		assertAdviceToRelease();
+		assertThat(this.fleet.late().issue().nextStep()).contains("1 × Provider.send:").containsOnlyOnce("×");
+	}
+
+	@Test
 	void backlogBesideTheScheduleKeepsItsOwnAdvice() {
 		hangInARun(this.timed, FIXED_DELAY);
 		addABacklog();
