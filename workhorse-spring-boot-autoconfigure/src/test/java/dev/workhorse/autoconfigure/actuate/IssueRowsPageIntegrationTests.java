@@ -208,6 +208,28 @@ class IssueRowsPageIntegrationTests {
 		assertThat(this.jobs.countFinished()).containsEntry(JobState.SUCCEEDED, 78L);
 	}
 
+	@Test
+	void orderedQueueBehindARetryingParentSharesTheRowOfTheChild() throws Exception {
+		enqueue("order", "bad", "acme");
+		enqueue("order", "next", "acme");
+		this.workers.deploy(List.of(this.order, this.mail.maxAttempts(1)), ORDERED);
+		failThreeTimes(1);
+		this.workers.pass(Duration.ofMinutes(10));
+
+		this.rows.read("The key acme is blocked.");
+		assertThat(this.jobs.issues().items()).extracting(Issue::kind)
+			.containsExactlyInAnyOrder("failed", "retrying", "late");
+		assertThat(this.rows.headlines()).singleElement().asString().contains("1 × mail failed");
+		page.inspect("queue-parent-child");
+		this.rows.choose("View");
+		this.browser.awaitText("By error");
+		this.repaired = true;
+		this.browser.click("Run 1 again…");
+		page.completeBulkAction("Run 1 job again");
+		awaitNoIssue();
+		assertThat(this.done).containsExactly("bad", "next");
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "1, failed, CHILD_NOT_LISTED", "9, retrying, CHILD_FAILED" })
 	void parentLeadsToItsDismissedChild(int attempts, String kind, NextStep step) throws Exception {

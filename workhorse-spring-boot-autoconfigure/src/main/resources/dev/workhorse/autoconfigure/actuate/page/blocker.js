@@ -3,7 +3,7 @@
 import { get } from './api.js';
 
 /** @typedef {import('./incidents.js').Issue} Issue */
-/** @typedef {{ type: string, failed: boolean, errorType?: string, cause?: string }} Blocker */
+/** @typedef {{ type: string, errorType?: string, cause?: string }} Blocker */
 
 /** If a job is gone, the issue that has waited for it keeps its own row. @param {string} id */
 const diagnose = (id) => get(`diagnoses/${id}`).catch(() => undefined);
@@ -26,16 +26,16 @@ async function blockerId({ kind, culprit, advice, details }) {
 export async function withBlocker(issue) {
   const id = await blockerId(issue);
   const job = id && await diagnose(id);
-  return job ? {
-    ...issue,
-    blocker: { type: job.type, failed: issue.kind === 'retrying', errorType: job.errors.at(-1)?.type, cause: job.failedAttempts.at(-1)?.cause },
-  } : issue;
+  return job ? { ...issue, blocker: { type: job.type, errorType: job.errors.at(-1)?.type, cause: job.failedAttempts.at(-1)?.cause } } : issue;
 }
 
 /** @type {(issue: Issue, blocker: Blocker) => boolean} */
-const hasItsError = ({ kind, details }, { failed, errorType, cause }) => kind === (failed ? 'failed' : 'retrying')
-  && details.errorType === errorType && (details.cause ?? null) === (cause ?? null);
+const hasItsError = ({ details }, { errorType, cause }) => details.errorType === errorType && (details.cause ?? null) === (cause ?? null);
 
 /** @type {(issue: Issue, all: Issue[]) => Issue | undefined} */
-export const issueOfBlocker = ({ queue, blocker }, all) => blocker && all.find((other) => other.type === blocker.type
-  && (other.kind === 'unhandled' ? other.queue === queue : hasItsError(other, blocker)));
+export function issueOfBlocker({ kind, queue, blocker }, all) {
+  // A parent is retried because its child has failed, and a queue is late while its first job is retried.
+  const blockerKind = kind === 'retrying' ? 'failed' : 'retrying';
+  return blocker && all.find((other) => other.type === blocker.type
+    && (other.kind === 'unhandled' ? other.queue === queue : other.kind === blockerKind && hasItsError(other, blocker)));
+}

@@ -64,15 +64,16 @@ function causeOf(issue, hangs) {
 export function incidents(all) {
   const distinct = groupBy(byUrgency(all).filter((issue) => !isIntended(issue)), identity).map((alike) => ({ ...alike[0], alike }));
   const hangs = distinct.filter(isHang);
+  const blockers = new Map(distinct.map((issue) => [issue, issueOfBlocker(issue, distinct)]));
   /** @type {(issue: Issue) => { cause: string, key: string }} A queue can wait for a parent, which waits for its child. */
   const rootCause = (issue) => {
-    const blocker = issueOfBlocker(issue, distinct);
+    const blocker = blockers.get(issue);
     return blocker ? rootCause(blocker) : causeOf(issue, hangs);
   };
   return groupBy(distinct, (issue) => rootCause(issue).key).map((members) => ({
     ...rootCause(members[0]),
     urgency: urgencyOf(members[0]),
-    issues: members.filter((issue) => !issueOfBlocker(issue, distinct)),
-    blocked: members.filter((issue) => issueOfBlocker(issue, distinct)),
+    issues: members.filter((issue) => !blockers.get(issue)),
+    blocked: members.filter((issue) => blockers.get(issue)),
   }));
 }
