@@ -62,6 +62,7 @@ function causeOf(issue, hangs) {
  * @returns {Incident[]}
  */
 export function incidents(all) {
+  /** @type {Issue[]} */
   const distinct = groupBy(byUrgency(all).filter((issue) => !isIntended(issue)), identity).map((alike) => ({ ...alike[0], alike }));
   const hangs = distinct.filter(isHang);
   const blockers = new Map(distinct.map((issue) => [issue, issueOfBlocker(issue, distinct)]));
