@@ -87,7 +87,7 @@ class RefusedEffectsIntegrationTests {
 	}
 
 	@Test
-	void refusedValueFailsOnlyItsOwnJobOfABatch() {
+	void valueThatIsRefusedAfterABatchHasRolledBackFailsOnlyItsJob() {
 		UUID refused = enqueue("bad");
 		UUID other = enqueue("good");
 		startInAnOutage(HandlerDefinition
@@ -163,7 +163,7 @@ class RefusedEffectsIntegrationTests {
 	}
 
 	private void assertFailedByItsEffect(UUID id) {
-		this.nodes.await(id, JobState.FAILED);
+		assertThat(this.nodes.await(id, JobState.FAILED).attempt()).isOne();
 		assertThat(this.nodes.job(id).errors()).singleElement().satisfies((error) -> {
 			assertThat(error.type()).isEqualTo(PermanentFailureException.class.getName());
 			assertThat(error.message()).startsWith("The value of effect 'charge' cannot be stored");
