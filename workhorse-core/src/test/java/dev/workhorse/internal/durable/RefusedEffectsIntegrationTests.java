@@ -1,5 +1,8 @@
 package dev.workhorse.internal.durable;
 
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -65,6 +68,14 @@ class RefusedEffectsIntegrationTests {
 				as $$ begin raise program_limit_exceeded; end $$;
 				create trigger refuse before insert on workhorse.checkpoint
 				for each row when (new.value #>> '{}' = 'large') execute function refuse();
+				create sequence tries;
+				create function refuse_once() returns trigger language plpgsql
+				as $$ begin
+				  if nextval('tries') = 1 then raise check_violation using message = 'secret'; end if;
+				  return new;
+				end $$;
+				create trigger refuse_once before insert on workhorse.checkpoint
+				for each row when (new.value #>> '{}' = 'once') execute function refuse_once();
 				alter table workhorse.job_outcome add check (concat(result, error) not like '%secret%');
 				""");
 	}
@@ -112,6 +123,40 @@ class RefusedEffectsIntegrationTests {
 	}
 
 	@Test
+	void effectThatIsAcceptedAtItsSecondTryIsKeptIfTheResultIsRefused() {
+		UUID id = database.queue()
+			.enqueue(this.type, "once", EnqueueOptions.defaults().queue(this.type).maxAttempts(1));
+		start(handler(this::charge).inTransaction());
+		Waits.EFFECT.skipUntil(() -> database.jdbc().queryForObject("select is_called from tries", Boolean.class));
+		this.outage.set(false);
+		this.nodes.await(id, JobState.FAILED);
+		assertThat(database.jdbc().queryForList("select from workhorse.checkpoint where job_id = ?", id)).hasSize(1);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void transactionalHandlerThatHasLostItsConnectionDoesNotRepeatARefusedEffect(boolean delayed) {
+		UUID id = enqueue("bad");
+		HandlerDefinition handler = handler((value, job) -> {
+			int backend = database.jdbc().queryForObject("select pg_backend_pid()", Integer.class);
+			return job.effect("charge", String.class, () -> {
+				this.charges.add(value);
+				terminate(backend);
+				return value;
+			});
+		}).inTransaction();
+		if (delayed) {
+			startInAnOutage(handler);
+		}
+		else {
+			this.outage.set(false);
+			start(handler);
+		}
+		assertFailedByItsEffect(id);
+		assertThat(this.charges).containsExactly("bad");
+	}
+
+	@Test
 	void jobFailsEvenIfTheErrorThatQuotesItsResultIsRefused() {
 		UUID id = enqueue("secret");
 		this.nodes.start((node) -> node.workOn(this.type, 1).handler(handler((value, job) -> value)));
@@ -140,6 +185,13 @@ class RefusedEffectsIntegrationTests {
 		});
 	}
 
+	private static void terminate(int backend) throws SQLException {
+		try (Connection connection = database.database().newConnection();
+				Statement statement = connection.createStatement()) {
+			statement.execute("select pg_terminate_backend(%d, 60000)".formatted(backend));
+		}
+	}
+
 	private HandlerDefinition handler(Handler<String> handler) {
 		return HandlerDefinition.of(this.type, String.class, handler);
 	}
@@ -152,14 +204,18 @@ class RefusedEffectsIntegrationTests {
 	 * Start a node whose worker can store no effect until a handler has stopped waiting.
 	 */
 	private void startInAnOutage(HandlerDefinition handler) {
+		start(handler);
+		Waits.EFFECT.skipUntil(() -> !this.logs.containing("'charge' of job").isEmpty());
+		this.outage.set(false);
+	}
+
+	private void start(HandlerDefinition handler) {
 		DataSource worker = StatementCounter.on(database.dataSource(), (sql) -> {
 			if (this.outage.get() && sql.contains("insert into workhorse.checkpoint")) {
 				throw new DataAccessResourceFailureException("The connection is lost");
 			}
 		}).dataSource();
 		this.nodes.start((node) -> node.workerDataSource(worker).workOn(this.type, 1).handler(handler));
-		Waits.EFFECT.skipUntil(() -> !this.logs.containing("'charge' of job").isEmpty());
-		this.outage.set(false);
 	}
 
 	private void assertFailedByItsEffect(UUID id) {
