@@ -25,6 +25,8 @@ import org.springframework.context.annotation.ClassPathScanningCandidateComponen
 import org.springframework.core.ResolvableType;
 import org.springframework.core.type.filter.AnnotationTypeFilter;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 /**
  * Reads the records that properties are bound to, because the generated metadata lacks
  * the properties of queues.
@@ -41,6 +43,8 @@ class ReleasedPropertiesTests {
 	void propertiesKeepTheirNamesTypesAndDefaults() throws Exception {
 		var scanner = new ClassPathScanningCandidateComponentProvider(false);
 		scanner.addIncludeFilter(new AnnotationTypeFilter(ConfigurationProperties.class));
+		// Tests declare properties of their own, which a release must not record.
+		scanner.addExcludeFilter((type, factory) -> type.getResource().getURL().getPath().contains("/test-classes/"));
 		for (BeanDefinition bean : scanner.findCandidateComponents("dev.workhorse.autoconfigure")) {
 			Class<?> type = Class.forName(bean.getBeanClassName());
 			addGroup(type.getAnnotation(ConfigurationProperties.class).value(), type);
@@ -52,6 +56,7 @@ class ReleasedPropertiesTests {
 		Endpoint endpoint = WorkhorseEndpoint.class.getAnnotation(Endpoint.class);
 		add("management.endpoint." + endpoint.id() + ".access", Access.class.getName(),
 				endpoint.defaultAccess().name());
+		assertThat(this.lines).allMatch((line) -> line.startsWith("workhorse.") || line.startsWith("management."));
 		ReleasedLists.assertKept("properties", this.lines);
 	}
 
