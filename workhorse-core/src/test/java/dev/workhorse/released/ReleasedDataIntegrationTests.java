@@ -84,7 +84,7 @@ class ReleasedDataIntegrationTests {
 		Version4Checks version4 = new Version4Checks(this.node, this::answer);
 		if (dump.version() >= 4) {
 			version4.assertReadable();
-			version4.assertCountedErasureContinues(bulkAction("kind = 'erase' and criteria is not null"));
+			version4.assertCountedErasureContinues(bulkAction("kind = 'erase' and criteria ->> 'tag' is not null"));
 		}
 		Version5Checks version5 = new Version5Checks(this.node, this.jdbc, this::answer);
 		if (dump.version() >= 5) {
@@ -132,14 +132,14 @@ class ReleasedDataIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "VERSION_5", "VERSION_6", "VERSION_7", "VERSION_8" })
+	@EnumSource(names = { "VERSION_5", "VERSION_6", "VERSION_7", "VERSION_8", "RELEASE_10" })
 	void jobsOfTheReleaseHangByWhatItHasStored(ReleasedDump dump) throws Exception {
 		upgrade(dump);
 		new Version5Checks(this.node, this.jdbc, this::answer).assertJobsHangByTheStoredRunTimeAndTimeout(this.clock);
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "VERSION_8", "VERSION_8_WITH_PEPPER" })
+	@EnumSource(names = { "VERSION_8", "VERSION_8_WITH_PEPPER", "RELEASE_10", "RELEASE_10_WITH_PEPPER" })
 	void keysAnswerAfterTheApplicationHasDroppedItsDefaultConcurrencyKeys(ReleasedDump dump) throws Exception {
 		upgrade(dump);
 		Workhorse withoutResolver = dump.builder(this.database.dataSource()).build();
@@ -147,10 +147,19 @@ class ReleasedDataIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "VERSION_8", "VERSION_8_WITH_PEPPER" })
+	@EnumSource(names = { "VERSION_8", "VERSION_8_WITH_PEPPER", "RELEASE_10", "RELEASE_10_WITH_PEPPER" })
 	void plannedJobIsFoundAndCancelledByItsBusinessId(ReleasedDump dump) throws Exception {
 		upgrade(dump);
 		new Version8Checks(this.node, this::answer).assertPlannedJobIsFoundAndCancelled();
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "RELEASE_10", "RELEASE_10_WITH_PEPPER" })
+	void countedErasureOfACustomerSparesTheJobThatNowHasAnotherKey(ReleasedDump dump) throws Exception {
+		upgrade(dump);
+		this.node.jobs().completeBulk(bulkAction("criteria -> 'with-key' is not null"), AUDIT);
+		assertThat(job(answer("same-customer")).erasure()).isNotNull();
+		assertThat(job(answer("new-customer")).erasure()).isNull();
 	}
 
 	private void upgrade(ReleasedDump dump) throws Exception {
@@ -237,6 +246,9 @@ class ReleasedDataIntegrationTests {
 		if (dump.version() >= 8) {
 			answers.putAll(Version8Calls.started().sendTo(this.node));
 			answers.putAll(Version8Calls.accepted().sendTo(this.node));
+		}
+		if (dump.compareTo(ReleasedDump.RELEASE_10) >= 0) {
+			answers.putAll(Release10Calls.accepted().sendTo(this.node));
 		}
 		answers.put("redrive", this.node.jobs().redrive(answer("redriven"), "again", AUDIT).jobId());
 		assertThat(answers).containsOnlyKeys(this.jdbc.queryForList("select request from answer", String.class))

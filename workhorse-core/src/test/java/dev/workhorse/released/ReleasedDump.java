@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A database that a release has filled itself, written by
- * {@code .ci/compatibility/write-dumps}.
+ * {@code .ci/compatibility/write-dumps}. The first release of each schema version is
+ * named after that version.
  */
 public enum ReleasedDump {
 
@@ -28,7 +29,8 @@ public enum ReleasedDump {
 	VERSION_5_WITH_PEPPER("0.6.0", 5, "released-pepper"), VERSION_6("0.7.0", 6, null),
 	VERSION_6_WITH_PEPPER("0.7.0", 6, "released-pepper"), VERSION_7("0.8.0", 7, null),
 	VERSION_7_WITH_PEPPER("0.8.0", 7, "released-pepper"), VERSION_8("0.9.0", 8, null),
-	VERSION_8_WITH_PEPPER("0.9.0", 8, "released-pepper");
+	VERSION_8_WITH_PEPPER("0.9.0", 8, "released-pepper"), RELEASE_10("0.10.0", 8, null),
+	RELEASE_10_WITH_PEPPER("0.10.0", 8, "released-pepper");
 
 	private final String release;
 
