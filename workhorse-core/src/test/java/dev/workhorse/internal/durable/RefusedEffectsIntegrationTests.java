@@ -68,6 +68,10 @@ class RefusedEffectsIntegrationTests {
 				as $$ begin raise program_limit_exceeded; end $$;
 				create trigger refuse before insert on workhorse.checkpoint
 				for each row when (new.value #>> '{}' = 'large') execute function refuse();
+				create function refuse_unwanted() returns trigger language plpgsql
+				as $$ begin raise check_violation; end $$;
+				create trigger refuse_unwanted before insert on workhorse.checkpoint
+				for each row when (new.value #>> '{}' = 'unwanted') execute function refuse_unwanted();
 				create sequence tries;
 				create function refuse_once() returns trigger language plpgsql
 				as $$ begin
@@ -81,7 +85,7 @@ class RefusedEffectsIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "bad", "large" })
+	@ValueSource(strings = { "bad", "large", "unwanted" })
 	void valueThatIsRefusedAtTheCommitFailsItsJob(String value) {
 		UUID id = enqueue(value);
 		startInAnOutage(handler(this::charge).inTransaction());
