@@ -123,6 +123,53 @@ class TokenLoginPageIntegrationTests {
 		}
 	}
 
+	@Test
+	void actionBesideTheDialogsOwnRequestWorksWithoutASession() throws Exception {
+		try (TokenShop shop = TokenShop.withForwardedPort()) {
+			this.browser.open(shop.page() + "?job=" + shop.enqueue());
+			this.browser.awaitText("What happened");
+			cancelBeforeAnyTokenArrives(shop);
+
+			endSession();
+			cancelBeforeAnyTokenArrives(shop);
+		}
+	}
+
+	private void cancelBeforeAnyTokenArrives(TokenShop shop) throws Exception {
+		UUID job = shop.enqueue();
+		this.browser.run("location.hash = '#/job/%s'".formatted(job));
+		this.browser.awaitText(job.toString());
+		holdTokenRequests();
+		this.browser.click("Cancel…");
+		Polling.await("the dialog's request for a token").until(() -> this.browser.run("held.length").asInt() > 0);
+		this.browser.fill("Your name", "ada");
+		confirm();
+		this.browser.run("releaseTokenRequests()");
+		this.browser.awaitText("by ada: ordered twice");
+		assertThat(shop.actor(job)).isEqualTo("ada");
+		assertThat(this.browser.takeComplaints()).noneMatch((complaint) -> complaint.contains("status of 403"));
+	}
+
+	/**
+	 * Acts like a slow server: all held requests go out together, and the page gets no
+	 * answer before the browser has the cookies of all.
+	 */
+	private void holdTokenRequests() throws Exception {
+		this.browser.run("""
+				{
+				  const send = window.fetch;
+				  window.held = [];
+				  window.fetch = (url, options) => (url.pathname.endsWith('/page/csrf')
+				    ? new Promise((answer) => held.push({ url, options, answer })) : send(url, options));
+				  window.releaseTokenRequests = async () => {
+				    window.fetch = send;
+				    const responses = await Promise.all(held.map(({ url, options }) => send(url, options)));
+				    held.forEach(({ answer }, index) => answer(responses[index]));
+				  };
+				}
+				true""");
+	}
+
 	private void confirm() throws Exception {
 		this.browser.fill("Reason", "ordered twice");
 		this.browser.click("Cancel the job");

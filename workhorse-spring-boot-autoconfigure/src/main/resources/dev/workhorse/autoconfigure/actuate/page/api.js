@@ -39,9 +39,18 @@ export async function get(path, filter = {}, headers = {}) {
   return content(response);
 }
 
+/** @type {Promise<{ header: string, token: string } | null> | undefined} */
+let tokenRequest;
+
+/** Concurrent actions share one request. Without a session, each request would start one, and only the last one's token would work. */
+function csrfToken() {
+  tokenRequest ??= get('page/csrf').finally(() => { tokenRequest = undefined; });
+  return tokenRequest;
+}
+
 /** @param {string} [inStore] Names the job store while the page shows all of them. */
 export async function post(path, body, inStore) {
-  const csrf = await get('page/csrf');
+  const csrf = await csrfToken();
   const url = address(path, { store: inStore });
   const first = await send(url, body, csrf);
   const cookie = document.cookie.match(/(?:^|; )XSRF-TOKEN=([^;]*)/);
