@@ -26,6 +26,7 @@ import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.StatementCounter;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -84,6 +85,11 @@ class RefusedEffectsIntegrationTests {
 				""");
 	}
 
+	@BeforeEach
+	void forgetTries() {
+		database.jdbc().execute("alter sequence tries restart");
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "bad", "large", "unwanted" })
 	void valueThatIsRefusedAtTheCommitFailsItsJob(String value) {
@@ -96,7 +102,7 @@ class RefusedEffectsIntegrationTests {
 	@Test
 	void valueThatIsRefusedAfterARollbackFailsItsJob() {
 		UUID id = enqueue("bad");
-		startInAnOutage(handler((value, job) -> database.transaction().execute((status) -> charge(value, job))));
+		startInAnOutage(handlerWithItsOwnTransaction());
 		assertFailedByItsEffect(id);
 		assertThat(this.charges).containsExactly("bad");
 	}
@@ -105,13 +111,20 @@ class RefusedEffectsIntegrationTests {
 	void valueThatIsRefusedAfterABatchHasRolledBackFailsOnlyItsJob() {
 		UUID refused = enqueue("bad");
 		UUID other = enqueue("good");
-		startInAnOutage(HandlerDefinition
-			.ofBatch(this.type, String.class, 10,
-					(items) -> items.forEach((item) -> charge(item.payload(), item.context())))
-			.inTransaction());
+		startInAnOutage(batchHandler());
 		assertFailedByItsEffect(refused);
 		this.nodes.await(other, JobState.SUCCEEDED);
 		assertThat(this.charges).containsExactlyInAnyOrder("bad", "good");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void valueThatIsRefusedOnlyOnceAfterARollbackIsKept(boolean batch) {
+		UUID id = enqueue("once");
+		startInAnOutage((batch) ? batchHandler() : handlerWithItsOwnTransaction());
+		assertThat(this.nodes.await(id, JobState.SUCCEEDED).attempt()).isOne();
+		assertThat(this.charges).containsExactly("once");
+		assertThat(database.jdbc().queryForObject("select last_value from tries", Integer.class)).isEqualTo(2);
 	}
 
 	@Test
@@ -198,6 +211,17 @@ class RefusedEffectsIntegrationTests {
 
 	private HandlerDefinition handler(Handler<String> handler) {
 		return HandlerDefinition.of(this.type, String.class, handler);
+	}
+
+	private HandlerDefinition handlerWithItsOwnTransaction() {
+		return handler((value, job) -> database.transaction().execute((status) -> charge(value, job)));
+	}
+
+	private HandlerDefinition batchHandler() {
+		return HandlerDefinition
+			.ofBatch(this.type, String.class, 10,
+					(items) -> items.forEach((item) -> charge(item.payload(), item.context())))
+			.inTransaction();
 	}
 
 	private UUID enqueue(String value) {
