@@ -81,6 +81,8 @@ class RefusedEffectsIntegrationTests {
 				end $$;
 				create trigger refuse_once before insert on workhorse.checkpoint
 				for each row when (new.value #>> '{}' = 'once') execute function refuse_once();
+				create trigger refuse_once before insert on workhorse.job_outcome
+				for each row when (concat(new.result, new.error) like '%passing%') execute function refuse_once();
 				alter table workhorse.job_outcome add check (concat(result, error) not like '%secret%');
 				""");
 	}
@@ -124,7 +126,28 @@ class RefusedEffectsIntegrationTests {
 		startInAnOutage((batch) ? batchHandler() : handlerWithItsOwnTransaction());
 		assertThat(this.nodes.await(id, JobState.SUCCEEDED).attempt()).isOne();
 		assertThat(this.charges).containsExactly("once");
-		assertThat(database.jdbc().queryForObject("select last_value from tries", Integer.class)).isEqualTo(2);
+		assertThat(tries()).isEqualTo(2);
+	}
+
+	@Test
+	void resultThatIsRefusedOnlyOnceIsKept() {
+		UUID id = enqueue("passing");
+		this.nodes.start((node) -> node.workOn(this.type, 1).handler(handler((value, job) -> value)));
+		assertThat(this.nodes.await(id, JobState.SUCCEEDED).attempt()).isOne();
+		assertThat(this.nodes.job(id).errors()).isEmpty();
+		assertThat(tries()).isEqualTo(2);
+	}
+
+	@Test
+	void failureThatIsRefusedOnlyOnceKeepsItsError() {
+		UUID id = enqueue("passing");
+		this.nodes.start((node) -> node.workOn(this.type, 1).handler(handler((value, job) -> {
+			throw new PermanentFailureException(value);
+		})));
+		assertThat(this.nodes.await(id, JobState.FAILED).attempt()).isOne();
+		assertThat(this.nodes.job(id).errors()).singleElement()
+			.satisfies((error) -> assertThat(error.message()).isEqualTo("passing"));
+		assertThat(tries()).isEqualTo(2);
 	}
 
 	@Test
@@ -200,6 +223,10 @@ class RefusedEffectsIntegrationTests {
 			this.charges.add(value);
 			return value;
 		});
+	}
+
+	private static int tries() {
+		return database.jdbc().queryForObject("select last_value from tries", Integer.class);
 	}
 
 	private static void terminate(int backend) throws SQLException {
