@@ -17,8 +17,11 @@ import org.awaitility.core.ConditionFactory;
  */
 public final class ChildJvm implements AutoCloseable {
 
-	/** The CPU time that counts as progress. */
-	private static final Duration WORK = Duration.ofSeconds(2);
+	/**
+	 * The CPU time that counts as progress. Beside the chaos test on two cores, a JVM
+	 * that starts gets only about two seconds in a minute.
+	 */
+	private static final Duration WORK = Duration.ofMillis(500);
 
 	private final Process process;
 
