@@ -1,14 +1,18 @@
 package dev.workhorse.docs;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.EnqueueOutcome;
+import dev.workhorse.EnqueueResult;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.docs.TenantApplication.Booked;
+import dev.workhorse.docs.TenantApplication.SendInvoice;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
@@ -24,6 +28,8 @@ import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -84,6 +90,29 @@ class ClosedAccountDocsIntegrationTests {
 		assertThat(done("acme")).isEmpty();
 	}
 
+	@ParameterizedTest
+	@EnumSource(names = { "SUCCEEDED", "READY", "SCHEDULED" })
+	void redeliveryDoesNotBringTheDataBack(JobState state) {
+		if (state == JobState.READY) {
+			this.jobs.partPauses().pause(QueuePart.ofKey("default", "acme"), AUDIT);
+		}
+		Queue queue = this.context.getBean(Queue.class);
+		SendInvoice invoice = new SendInvoice("acme", 70);
+		EnqueueOptions options = (state == JobState.SCHEDULED) ? EnqueueOptions.defaults().delay(Duration.ofDays(1))
+				: EnqueueOptions.defaults();
+		UUID job = queue.enqueue(invoice, options);
+		TestJobStore.awaitState(this.context, job, state);
+		assertThat(storedJobs()).singleElement().asString().contains("acme");
+
+		new Accounts(this.jobs, this.schedules).close("acme", AUDIT);
+		EnqueueResult redelivery = queue.enqueueWithResult(invoice, options);
+
+		assertThat(redelivery).isEqualTo(new EnqueueResult(job, EnqueueOutcome.REPLAYED));
+		assertThat(storedJobs()).singleElement().asString().doesNotContain("acme");
+		assertThat(jobsOf("acme")).isEmpty();
+		assertThat(done("acme")).hasSize((state == JobState.SUCCEEDED) ? 1 : 0);
+	}
+
 	@Test
 	void scheduleForAllTenantsStays() {
 		this.schedules.put("nightly", "invoice.send-all", null, RARELY);
@@ -107,6 +136,10 @@ class ClosedAccountDocsIntegrationTests {
 
 	private List<JobState> jobsOf(String tenant) {
 		return this.jobs.stream(JobSearch.all().withConcurrencyKey(tenant)).map(SearchHit::state).toList();
+	}
+
+	private List<String> storedJobs() {
+		return this.jdbc.queryForList("select cast(job as text) from workhorse.job", String.class);
 	}
 
 	private List<Integer> done(String tenant) {
