@@ -44,7 +44,7 @@ class ConflictDetailsIntegrationTests {
 		assertThat(conflict.existingJobId()).isEqualTo(job);
 		assertThat(conflict).hasMessageContainingAll("billing/Inv…3", conflict.keyDigest(), job.toString(), "payload",
 				"use another key");
-		assertThat(conflict.getMessage()).doesNotContain("2031-0001");
+		assertThat(conflict.getMessage().replace(job.toString(), "")).doesNotContain("2031-0001");
 	}
 
 	@Test

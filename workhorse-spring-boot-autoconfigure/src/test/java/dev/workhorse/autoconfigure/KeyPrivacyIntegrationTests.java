@@ -56,7 +56,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 @Tag(Kind.EXHAUSTIVE)
 class KeyPrivacyIntegrationTests {
 
-	private static final String SECRET = "live_0123456789abcdefghij";
+	private static final String SECRET = "live_zyxwvutsrqpondefghij";
 
 	@AutoClose
 	private static final TestDatabase database = TestJobStore.migratedDatabase();
@@ -90,7 +90,7 @@ class KeyPrivacyIntegrationTests {
 				"workhorse.emit", "\"preview\"");
 		byte[] key = SECRET.getBytes(StandardCharsets.UTF_8);
 		assertThat(this.seen.toString()).doesNotContain(SECRET)
-			.doesNotContain("0123456789abc")
+			.doesNotContain("zyxwvutsrqpon")
 			.doesNotContain(HexFormat.of().formatHex(key))
 			.doesNotContain(Base64.getEncoder().encodeToString(key).substring(0, 30));
 	}

@@ -38,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class KeyPrivacyIntegrationTests {
 
-	private static final String SECRET = "tok_live_1234567890abcdef";
+	private static final String SECRET = "tok_live_zyxwvutsrqabcdef";
 
 	private static final EnqueueOptions OPTIONS = EnqueueOptions.idempotencyKey(SECRET);
 
@@ -151,7 +151,7 @@ class KeyPrivacyIntegrationTests {
 	private static void assertNoKey(String text) {
 		byte[] key = SECRET.getBytes(StandardCharsets.UTF_8);
 		assertThat(text).doesNotContain(SECRET)
-			.doesNotContain("1234567890")
+			.doesNotContain("zyxwvutsrq")
 			.doesNotContain(HexFormat.of().formatHex(key))
 			.doesNotContain(Base64.getEncoder().encodeToString(key).substring(0, 30));
 	}

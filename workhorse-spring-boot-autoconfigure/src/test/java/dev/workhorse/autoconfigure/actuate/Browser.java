@@ -160,7 +160,8 @@ final class Browser implements AutoCloseable {
 
 	/**
 	 * Click the first visible link or button whose text begins so. An open dialog covers
-	 * the others.
+	 * the others. A link to a job needs its whole short id, which may begin with any
+	 * number.
 	 */
 	void click(String text) throws Exception {
 		Polling.await("a button '" + text + "'").until(() -> {
@@ -168,8 +169,10 @@ final class Browser implements AutoCloseable {
 				return run(
 						"""
 								(() => {
+								  const text = %s;
+								  const matches = (label) => label.startsWith(text) && (text.length >= 12 || !/^[0-9a-f]{12}/.test(label));
 								  const found = [...(document.querySelector('dialog[open]') ?? document).querySelectorAll('a, button, summary')]
-								    .find((element) => element.checkVisibility() && !element.disabled && element.innerText.trim().startsWith(%s));
+								    .find((element) => element.checkVisibility() && !element.disabled && matches(element.innerText.trim()));
 								  found?.click();
 								  return Boolean(found);
 								})()"""

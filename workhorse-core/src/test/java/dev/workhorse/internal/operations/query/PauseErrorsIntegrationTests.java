@@ -33,13 +33,13 @@ class PauseErrorsIntegrationTests extends AbstractStoreTests {
 	@BeforeEach
 	void addHandlers() {
 		handle("down", (payload, job) -> {
-			throw new IllegalStateException("No answer for ada", new IOException());
+			throw new IllegalStateException("No answer for grace", new IOException());
 		});
 		handle("pausing", (payload, job) -> {
 			if (job.attempt() == 1) {
 				throw new RetryLaterException("An earlier error", HOUR);
 			}
-			throw RetryLaterException.pausingQueue("503 for ada", DAY);
+			throw RetryLaterException.pausingQueue("503 for grace", DAY);
 		});
 	}
 
@@ -51,7 +51,7 @@ class PauseErrorsIntegrationTests extends AbstractStoreTests {
 		database.jdbc().update("update workhorse.job_event set id = default where job_id = ?", other);
 		assertThat(lastError()).returns(job, QueueError::jobId)
 			.returns("pausing", QueueError::type)
-			.returns("503 for ada", QueueError::errorMessage)
+			.returns("503 for grace", QueueError::errorMessage)
 			.returns(START.plus(HOUR), QueueError::at)
 			.returns(false, QueueError::isDeadLetter);
 		assertThat(retrying()).containsExactly(job);
@@ -111,7 +111,7 @@ class PauseErrorsIntegrationTests extends AbstractStoreTests {
 	void issuesReadNoErrorAndAPrintedPauseHasNoMessage() {
 		run("down", TWICE);
 		openBreaker();
-		assertThat(this.jobs.pauses().toString()).contains("IllegalStateException").doesNotContain("ada");
+		assertThat(this.jobs.pauses().toString()).contains("IllegalStateException").doesNotContain("grace");
 		assertThat(this.jobs.issues().items()).flatMap((issue) -> issue.details(QueuePause.class).stream().toList())
 			.singleElement()
 			.returns(null, QueuePause::lastError);
