@@ -52,7 +52,7 @@ final class SingleStore implements Stores {
 		stopWorker(grace);
 		long deadline = StoreRuntime.deadlineAfterWorkerStop();
 		this.store.finishStop(deadline);
-		this.database.stopNotifications(deadline);
+		this.database.stopLoops(deadline);
 	}
 
 	@Override

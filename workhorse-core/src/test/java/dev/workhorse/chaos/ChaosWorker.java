@@ -8,7 +8,9 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.RetryPolicy;
+import dev.workhorse.internal.liveness.LostSessions;
 import dev.workhorse.observation.WorkhorseListener;
+import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.ChildJvm;
@@ -20,6 +22,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * A node in a JVM of its own. It stops in good order when it is asked to end.
  */
 public final class ChaosWorker {
+
+	static final Duration SESSION_CHECK_INTERVAL = Duration.ofMillis(250);
 
 	private static final Duration GRACE = Duration.ofSeconds(10);
 
@@ -76,6 +80,7 @@ public final class ChaosWorker {
 			System.out.println("stopped");
 		}));
 		Polling.await("started").until(() -> isStarted(self.get()));
+		checkSessionsOften(self.get());
 		Polling.await("working").until(() -> self.get().workerStatus().working());
 		System.out.println("working");
 		if (args.length > 4) {
@@ -99,6 +104,12 @@ public final class ChaosWorker {
 		traffic.handlers(node).forEach(builder::handler);
 		Workhorse second = builder.build();
 		Polling.await("started").until(() -> isStarted(second));
+	}
+
+	private static void checkSessionsOften(Workhorse node) {
+		LostSessions sessions = Loops.of(node).loop(LostSessions.class);
+		sessions.adjustWaits((wait) -> SESSION_CHECK_INTERVAL);
+		sessions.wake();
 	}
 
 	/**

@@ -122,6 +122,10 @@ final class Faults {
 			inject(kind);
 			waitFor(millis(SHORTEST_BREAK, LONGEST_BREAK));
 		}
+		repairAll();
+	}
+
+	private void repairAll() {
 		while (!this.repairs.isEmpty()) {
 			this.repairs.remove().action().run();
 		}
@@ -189,6 +193,8 @@ final class Faults {
 				this.proxy.mute();
 				repairIn(millis(50, 500), this.proxy::heal);
 			}
+			case DROP -> drop(Duration.ZERO);
+			case DROP_AND_KEEP_SESSIONS -> drop(Nature.WILD.lease().multipliedBy(2));
 			case CRASH -> crash();
 			case RESTART -> {
 				this.server.stop();
@@ -196,6 +202,37 @@ final class Faults {
 				this.server.start();
 			}
 		}
+	}
+
+	/**
+	 * Drop all connections silently, until a node has closed some by itself. A node that
+	 * has only just connected cannot be sure, so that may take another try. The others
+	 * are cut in the end, as the application's {@code socketTimeout} would do.
+	 * @param survival how long their sessions live on
+	 */
+	private void drop(Duration survival) {
+		repairAll();
+		Polling.await("a node that closes its lost connections").until(() -> {
+			waitFor(ChaosWorker.SESSION_CHECK_INTERVAL.multipliedBy(3));
+			this.cut += this.proxy.drop();
+			waitFor(survival);
+			long before = countClosings();
+			this.proxy.endDroppedSessions();
+			long end = System.nanoTime() + LONGEST_WAIT.toNanos();
+			while (countClosings() == before && System.nanoTime() - end < 0) {
+				waitFor(Duration.ofMillis(50));
+			}
+			boolean closed = countClosings() > before;
+			this.proxy.cutDropped();
+			return closed;
+		});
+	}
+
+	private long countClosings() {
+		return this.nodes.stream()
+			.flatMap((node) -> node.lines().stream())
+			.filter((line) -> line.contains("connections whose sessions the database no longer has"))
+			.count();
 	}
 
 	private void kill(int index) {
@@ -306,6 +343,12 @@ final class Faults {
 
 		/** Let statements through, lose their answers, then cut. */
 		LOSE_ANSWERS,
+
+		/** Drop all connections silently and end their sessions, as a failover does. */
+		DROP,
+
+		/** The same, but the sessions keep their locks for longer than a lease. */
+		DROP_AND_KEEP_SESSIONS,
 
 		/**
 		 * Kill a session of the database, which then restarts all of them and recovers.

@@ -42,6 +42,7 @@ class ArchitectureTests {
 			Map.entry("operations.start", "the page starts and copies jobs"),
 			Map.entry("operations.workload", "the page shows what nodes work on, and what an abort would reach"),
 			Map.entry("setup", "the starter adds set-up warnings, and sets up the worker's connections"),
+			Map.entry("sql", "the worker's pool sets up its sessions within the core's time limits"),
 			Map.entry("transaction", "the endpoint, health and meters use the spare connections"),
 			Map.entry("validation", "@Valid lists its violations as the core does"));
 

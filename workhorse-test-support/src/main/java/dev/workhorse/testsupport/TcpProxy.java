@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
@@ -14,17 +15,20 @@ import java.util.regex.Pattern;
 
 /**
  * Stands between clients and a server on this machine, to break what is between them: cut
- * connections, refuse new ones, hold everything back, or lose the server's answers.
+ * connections, drop them silently, refuse new ones, hold everything back, or lose the
+ * server's answers.
  */
 public final class TcpProxy implements AutoCloseable {
 
 	private static final Pattern LOCATION = Pattern.compile("//[^/]*?:(\\d+)/");
 
-	private final int target;
+	private volatile int target;
 
 	private final ServerSocket server;
 
 	private final Set<Link> links = ConcurrentHashMap.newKeySet();
+
+	private final Set<Link> dropped = ConcurrentHashMap.newKeySet();
 
 	/** Guarded by this object's monitor, as well as the next two. */
 	private boolean refusing;
@@ -50,11 +54,23 @@ public final class TcpProxy implements AutoCloseable {
 	 * @return the running proxy, to be closed by the test
 	 */
 	public static TcpProxy inFrontOf(String jdbcUrl) {
+		return new TcpProxy(port(jdbcUrl));
+	}
+
+	private static int port(String jdbcUrl) {
 		Matcher location = LOCATION.matcher(jdbcUrl);
 		if (!location.find()) {
 			throw new IllegalArgumentException("No port in " + jdbcUrl);
 		}
-		return new TcpProxy(Integer.parseInt(location.group(1)));
+		return Integer.parseInt(location.group(1));
+	}
+
+	/**
+	 * Leads new connections to another server, and leaves the existing ones as they are.
+	 * @param jdbcUrl the URL of a database on this machine, with a port
+	 */
+	public void leadTo(String jdbcUrl) {
+		this.target = port(jdbcUrl);
 	}
 
 	/**
@@ -87,6 +103,35 @@ public final class TcpProxy implements AutoCloseable {
 			cut++;
 		}
 		return cut;
+	}
+
+	/**
+	 * Drops all connections silently, and serves new ones. Neither end gets another byte
+	 * or learns that the other has closed, so the server's sessions live on.
+	 * @return how many were dropped
+	 */
+	public int drop() {
+		List<Link> existing = List.copyOf(this.links);
+		this.dropped.addAll(existing);
+		existing.forEach(this.links::remove);
+		return existing.size();
+	}
+
+	/**
+	 * Ends the server's sessions of the dropped connections. Their clients learn nothing.
+	 */
+	public void endDroppedSessions() {
+		this.dropped.forEach((link) -> closeQuietly(link.server()));
+	}
+
+	/**
+	 * Cuts the dropped connections, as TCP does when it finally gives up.
+	 */
+	public void cutDropped() {
+		for (Link link : this.dropped) {
+			link.close();
+			this.dropped.remove(link);
+		}
 	}
 
 	/**
@@ -138,6 +183,7 @@ public final class TcpProxy implements AutoCloseable {
 		closeQuietly(this.server);
 		heal();
 		cut();
+		cutDropped();
 	}
 
 	private void accept() {
@@ -227,7 +273,7 @@ public final class TcpProxy implements AutoCloseable {
 				InputStream input = from.getInputStream();
 				OutputStream output = to.getOutputStream();
 				for (int read = input.read(buffer); read >= 0; read = input.read(buffer)) {
-					if (pass(answers)) {
+					if (!isDropped() && pass(answers) && !isDropped()) {
 						output.write(buffer, 0, read);
 					}
 				}
@@ -238,7 +284,13 @@ public final class TcpProxy implements AutoCloseable {
 			catch (InterruptedException ex) {
 				Thread.currentThread().interrupt();
 			}
-			close();
+			if (!isDropped()) {
+				close();
+			}
+		}
+
+		private boolean isDropped() {
+			return TcpProxy.this.dropped.contains(this);
 		}
 
 		void close() {

@@ -74,6 +74,26 @@ class TcpProxyIntegrationTests {
 		}
 	}
 
+	@Test
+	void dropTellsNeitherEndAndServesNewConnections() throws Exception {
+		JdbcTemplate direct = new JdbcTemplate(database.dataSource());
+		String session = "select pid from pg_stat_activity where application_name = 'dropped'";
+		try (TcpProxy closing = this.proxy; Connection connection = connect()) {
+			execute(connection, "set application_name = 'dropped'");
+			assertThat(closing.drop()).isEqualTo(1);
+			CompletableFuture<Void> statement = CompletableFuture
+				.runAsync(() -> execute(connection, "insert into note values ('dropped')"));
+			connect().close();
+			assertThat(direct.queryForList(session)).hasSize(1);
+			closing.endDroppedSessions();
+			Polling.await("the end of the session").until(() -> direct.queryForList(session).isEmpty());
+			assertThat(statement).isNotDone();
+			closing.cutDropped();
+			assertThat(statement).failsWithin(Polling.TIMEOUT);
+			assertThat(notes("dropped")).isZero();
+		}
+	}
+
 	private Connection connect() throws SQLException {
 		return DriverManager.getConnection(this.proxy.jdbcUrl(database.jdbcUrl()));
 	}

@@ -13,6 +13,7 @@ import dev.workhorse.internal.changelog.ChangelogException;
 import dev.workhorse.internal.changelog.ChangelogRun;
 import dev.workhorse.internal.changelog.ChangelogRun.Tables;
 import dev.workhorse.internal.changelog.IsolatedLiquibase;
+import dev.workhorse.internal.sql.IdleTransactionLimit;
 import dev.workhorse.internal.sql.SchemaName;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -151,6 +152,8 @@ final class SchemaUpgrade {
 			SchemaMigrator.disableTimeouts(jdbc, "lock_timeout", "statement_timeout", "transaction_timeout");
 			jdbc.execute(lock);
 			jdbc.execute("set local lock_timeout = '" + LOCK_TIMEOUT + "'");
+			// The change locks its table against all nodes, even if this one vanishes.
+			new IdleTransactionLimit().applyToTransaction(jdbc);
 		}
 		else {
 			jdbc.execute("begin; " + lock + "; commit");

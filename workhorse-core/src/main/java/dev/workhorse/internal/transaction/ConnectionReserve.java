@@ -2,6 +2,8 @@ package dev.workhorse.internal.transaction;
 
 import java.sql.Connection;
 
+import javax.sql.DataSource;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,5 +19,10 @@ public interface ConnectionReserve {
 	 * pool
 	 */
 	@Nullable Connection takeIfExhausted();
+
+	/**
+	 * Return the pool of the spare connections, or {@code null} if there is none.
+	 */
+	@Nullable DataSource sparePool();
 
 }

@@ -3,8 +3,11 @@ package dev.workhorse.internal.schema;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
+import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.ChildJvm;
 import dev.workhorse.testsupport.Kind;
@@ -79,6 +82,37 @@ class KilledUpgradeIntegrationTests {
 				execute function public.hold_command()
 				""");
 		assertThatNextNodeFinishes();
+	}
+
+	@Test
+	void changeHasTheLimitThatEndsItIfItsNodeVanishes() {
+		this.jdbc.execute("""
+				create table public.limits (value text);
+				create function public.note_limit() returns event_trigger language plpgsql as $$
+				begin insert into public.limits values (current_setting('idle_in_transaction_session_timeout')); end $$;
+				create event trigger note on ddl_command_end when tag in ('ALTER TABLE')
+				execute function public.note_limit()
+				""");
+		upgrade();
+		assertThat(this.jdbc.queryForList("select value from public.limits", String.class)).containsOnly("20s");
+	}
+
+	@Test
+	void startNamesTheMigrationOfAVanishedNodeAndGoesOnAfterTheAdvice() throws SQLException {
+		try (Logs logs = new Logs();
+				Connection vanished = this.database.newConnection();
+				Statement statement = vanished.createStatement()) {
+			statement.execute("set application_name = 'vanished'");
+			statement.execute("begin; select pg_advisory_xact_lock(cast(x'776f726b686f7273' as bigint))");
+			CompletableFuture<Void> upgrade = CompletableFuture.runAsync(this::upgrade);
+			String line = Polling.await("a line in the log").until(() -> {
+				NodeClock.advance(Duration.ofSeconds(30));
+				return logs.containing("is waiting for the migration");
+			}, (lines) -> !lines.isEmpty()).get(0);
+			assertThat(line).contains("application 'vanished'");
+			this.jdbc.execute(line.substring(line.indexOf("select ")));
+			assertThat(upgrade).succeedsWithin(Polling.TIMEOUT);
+		}
 	}
 
 	@Test

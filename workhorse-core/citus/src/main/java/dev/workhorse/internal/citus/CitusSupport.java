@@ -104,7 +104,7 @@ public final class CitusSupport implements DistributedSchemas {
 
 	private static <T> T changeSchemaInTransaction(SchemaJdbc jdbc, Supplier<T> work) {
 		try {
-			return jdbc.inTransaction(work);
+			return jdbc.withIdleTransactionLimit().inTransaction(work);
 		}
 		catch (DataAccessException ex) {
 			throw new SchemaException(("Cannot prepare schema '%s' for Citus: %s; connect to the coordinator as the "

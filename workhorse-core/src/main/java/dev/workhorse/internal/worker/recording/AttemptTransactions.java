@@ -1,7 +1,6 @@
 package dev.workhorse.internal.worker.recording;
 
 import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -41,8 +40,6 @@ public final class AttemptTransactions {
 
 	private static final SqlStatement FIND_ASKED_TO_UNLOCK = SqlStatement.load(AttemptTransactions.class,
 			"find-asked-to-unlock.sql");
-
-	private static final String INSUFFICIENT_PRIVILEGE = "42501";
 
 	private final SchemaJdbc jdbc;
 
@@ -123,7 +120,7 @@ public final class AttemptTransactions {
 			// Return advice instead of throwing if a database privilege is missing. Most
 			// attempts have no open transaction to end, so the caller must be able to
 			// continue.
-			if (ex.getRootCause() instanceof SQLException cause && INSUFFICIENT_PRIVILEGE.equals(cause.getSQLState())) {
+			if (DatabaseFailure.isPrivilegeMissing(ex)) {
 				return "grant the database user what it lacks: " + DatabaseFailure.cause(ex);
 			}
 			throw ex;

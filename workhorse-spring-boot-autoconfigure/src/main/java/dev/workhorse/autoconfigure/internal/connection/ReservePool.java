@@ -30,7 +30,7 @@ import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
  * them. The worker's pool cannot serve this purpose: a slow search would delay heartbeats
  * and the storing of job results, and its planner settings do not suit searches.
  */
-final class ReservePool extends HikariDataSource implements ConnectionReserve {
+final class ReservePool extends HikariDataSource {
 
 	private static final Logger logger = LoggerFactory.getLogger(ReservePool.class);
 
@@ -88,6 +88,7 @@ final class ReservePool extends HikariDataSource implements ConnectionReserve {
 		config.setIdleTimeout(IDLE_TIMEOUT.toMillis());
 		ReservePool reserve = new ReservePool(pool, patience);
 		config.copyStateTo(reserve);
+		ConcurrentLogins.installIn(reserve);
 		return reserve;
 	}
 
@@ -97,8 +98,10 @@ final class ReservePool extends HikariDataSource implements ConnectionReserve {
 		return this.applicationPool.getCredentials();
 	}
 
-	@Override
-	public @Nullable Connection takeIfExhausted() {
+	/**
+	 * Take a connection as {@link ConnectionReserve#takeIfExhausted()} describes.
+	 */
+	@Nullable Connection takeIfExhausted() {
 		if (!isApplicationPoolFull() || !runningCheck().outlastsItsDeadline()) {
 			return null;
 		}

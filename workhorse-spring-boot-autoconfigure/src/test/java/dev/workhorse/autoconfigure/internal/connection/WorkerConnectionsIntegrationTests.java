@@ -340,7 +340,7 @@ class WorkerConnectionsIntegrationTests {
 		}
 	}
 
-	private static WorkhorseProperties.Worker worker(boolean enabled, int connections) {
+	static WorkhorseProperties.Worker worker(boolean enabled, int connections) {
 		return new WorkhorseProperties.Worker(enabled, null, Map.of(), Duration.ofSeconds(30), Duration.ofSeconds(1),
 				Duration.ofSeconds(30), connections, Duration.ofDays(7), null);
 	}
