@@ -34,14 +34,12 @@ class ConductorDocsIntegrationTests {
 	@Test
 	void lastRequestAlwaysRuns() {
 		String orderId = "order-16";
-		// tag::latest[]
 		InvokeOptions order = InvokeOptions.latest(orderId);
 
 		UUID pending = this.conductor.invoke("order.sync", new Update("pending"), order);
 
 		UUID paid = this.conductor.invoke("order.sync", new Update("paid"), order);
 		// "paid" takes the place of "pending", or runs after it if that has started
-		// end::latest[]
 		assertThat(paid).isEqualTo(pending);
 		assertThat(database.payload(Objects.requireNonNull(paid))).contains("paid");
 	}
