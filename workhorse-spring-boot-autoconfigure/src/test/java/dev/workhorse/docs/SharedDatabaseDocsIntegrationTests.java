@@ -67,7 +67,7 @@ class SharedDatabaseDocsIntegrationTests {
 
 	@Test
 	void applicationWorksAndRestartsAfterACleanerThatSparesTheNamedTables() {
-		String section = section("docs/reference/tests.md", "## Clean tables without the test starter");
+		String section = section("docs/testing.md", "### Clean tables without the test starter");
 		List<String> spared = Pattern.compile("(?m)^\\| (`.*?) \\|")
 			.matcher(section)
 			.results()
