@@ -82,7 +82,7 @@ class DataRecipesIntegrationTests {
 			waiting = client.queue().enqueue(new SendMail(2, "confirmation"));
 			client.conductor().emit("order.paid", 1);
 			client.recurringJobs().put("report-7", new SendMail(7, "report"), Recurrence.every(Duration.ofHours(1)));
-			shop.run(Recipe.of("backup.md", "Back up and restore jobs").block("bash"));
+			shop.run(Recipe.of("backup.md", "Back up, restore and move jobs").block("bash"));
 			assertThat(node.isAlive()).isTrue();
 		}
 	}
@@ -171,7 +171,7 @@ class DataRecipesIntegrationTests {
 		ShopDatabase target = prepareMove("admin");
 		target.imitateAzure();
 		target.grantAsOnAzure();
-		shop.run(Recipe.of("move.md", "Move with pg_dump").block("bash"));
+		shop.run(Recipe.of("backup.md", "Move with pg_dump").block("bash"));
 		assertThatTheShopGoesOn(target.jdbcUrl(), target.client(), JobState.SUCCEEDED);
 		target.assertThatItHasTheClutter("shop");
 	}
@@ -179,7 +179,7 @@ class DataRecipesIntegrationTests {
 	@Test
 	void replicationMovesTheShopWhileItRuns() {
 		ShopDatabase target = prepareMove("postgres");
-		List<String> steps = Recipe.of("move.md", "Move with logical replication").blocks("bash");
+		List<String> steps = Recipe.of("backup.md", "Move with logical replication").blocks("bash");
 		assertThat(steps).hasSize(2);
 		UUID late;
 		try (ChildJvm node = shop.configure(this.database.jdbcUrl(), SHORT_LEASE).startNode()) {
