@@ -16,7 +16,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The empty database {@code shop}, made as {@code managed.md} says by an administrator
+ * The empty database {@code shop}, made as {@code database.md} says by an administrator
  * who is no superuser. So the shop always runs with the rights of managed PostgreSQL.
  */
 final class ShopDatabase {
@@ -39,7 +39,7 @@ final class ShopDatabase {
 				"create role reader login password 'secret'")) {
 			signIn("postgres", "postgres").execute(statement);
 		}
-		Recipe.of("managed.md", "Run on managed PostgreSQL")
+		Recipe.of("database.md", "Run on managed PostgreSQL")
 			.block("sql")
 			.lines()
 			.forEach(signIn("admin", "postgres")::execute);
@@ -54,7 +54,7 @@ final class ShopDatabase {
 	}
 
 	void grantAsOnAzure() {
-		signIn("admin", "shop").execute(Recipe.of("managed.md", "Run on managed PostgreSQL").inline("grant "));
+		signIn("admin", "shop").execute(Recipe.of("database.md", "Run on managed PostgreSQL").inline("grant "));
 	}
 
 	/**
