@@ -20,7 +20,7 @@ record Recipe(String text) {
 		try {
 			String text = Files.readString(Path.of("../docs/operating", page));
 			assertThat(text).contains("# " + heading + "\n");
-			return new Recipe(text.split(Pattern.quote("# " + heading + "\n"), 2)[1].split("\n## ", 2)[0]);
+			return new Recipe(text.split(Pattern.quote("# " + heading + "\n"), 2)[1].split("\n#{2,} ", 2)[0]);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
