@@ -55,7 +55,7 @@ export default defineConfig({
             // Every page is about jobs, so the other words of a search decide.
             boostTerm: (term) => (/^jobs?$/.test(term) ? 0.1 : 1),
             // Lists of pages, past releases and internals mention everything, so they come after the pages that explain it.
-            boostDocument: (address) => (/CHANGELOG|older-releases|\/(decisions|contributing)\/|\/docs\/#/.test(address) ? 0.3 : 1),
+            boostDocument: (address) => (/CHANGELOG|\/(decisions|contributing)\/|\/docs\/#/.test(address) ? 0.3 : 1),
           },
         },
       },

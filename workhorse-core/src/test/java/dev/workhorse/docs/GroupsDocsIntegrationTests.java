@@ -32,7 +32,7 @@ class GroupsDocsIntegrationTests {
 
 	@Test
 	void queryForARollbackListsBlockedDependentsUntilTheyHaveRun() {
-		String page = Docs.page("upgrade-from-older-releases.md");
+		String page = Docs.page("../CHANGELOG.md");
 		String held = page.split("### Roll back to 0.2.0", 2)[1].split("```(sql)?", 3)[1];
 		Queue queue = this.node.queue();
 		UUID pdf = queue.enqueue("invoice.render", 4712);

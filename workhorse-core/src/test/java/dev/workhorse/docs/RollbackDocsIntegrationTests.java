@@ -34,7 +34,7 @@ class RollbackDocsIntegrationTests extends AbstractStoreTests {
 		assertThat(database.jdbc().queryForList(PRIORITIES, Integer.class)).hasSize(2)
 			.allMatch((priority) -> priority < -100);
 
-		String section = Docs.page("upgrade-from-older-releases.md").split("## Upgrade from 0.7.0\n", 2)[1];
+		String section = Docs.page("../CHANGELOG.md").split("#### Roll back to 0.7.0\n", 2)[1];
 		database.jdbc().execute(section.split("```sql\n", 2)[1].split("```", 2)[0]);
 
 		assertThat(database.jdbc().queryForList(PRIORITIES, Integer.class)).containsExactlyInAnyOrder(5, 0);

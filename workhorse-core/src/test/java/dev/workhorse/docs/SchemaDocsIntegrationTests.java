@@ -32,7 +32,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
- * Holds {@code docs/reference/schema.md} to the schema.
+ * Holds {@code docs/reference/schema.md} and the grants of
+ * {@code docs/operating/schema.md} to the schema.
  */
 @Tag(Kind.SCHEMA)
 class SchemaDocsIntegrationTests {
@@ -156,7 +157,7 @@ class SchemaDocsIntegrationTests {
 
 	private static String grants(String marker, String role) {
 		Matcher grants = Pattern.compile("<!-- " + marker + " -->\\s*```sql\\n(.*?)```", Pattern.DOTALL)
-			.matcher(Docs.page("reference/schema.md"));
+			.matcher(Docs.page("operating/schema.md"));
 		assertThat(grants.find()).isTrue();
 		return grants.group(1).replace("app_role", role);
 	}

@@ -85,7 +85,7 @@ class IndexRebuildLoginDocsIntegrationTests {
 
 	private String grants() {
 		Matcher grants = Pattern.compile("<!-- grants -->\\s*```sql(.*?)```", Pattern.DOTALL)
-			.matcher(Book.read(Book.root().resolve("docs/reference/schema.md")));
+			.matcher(Book.read(Book.root().resolve("docs/operating/schema.md")));
 		assertThat(grants.find()).isTrue();
 		return grants.group(1).replace("app_role", this.user);
 	}
