@@ -41,7 +41,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 /**
- * What each operation costs the database: the table in {@code docs/performance.md} is
+ * What each operation costs the database: the table in {@code docs/benchmarks.md} is
  * what is measured here, on a quiet server, where it does not depend on the machine.
  */
 @Tag(Kind.COST)
@@ -132,7 +132,7 @@ class CostDocsIntegrationTests {
 		String row = String.format(Locale.ROOT, "| %s | %s | %,d |", name,
 				(statements < 0.1) ? "%.3f".formatted(statements) : "%.0f".formatted(statements), wal);
 		Matcher documented = documented(name);
-		assertThat(documented).as("a row in docs/performance.md, such as: %s", row).isNotNull();
+		assertThat(documented).as("a row in docs/benchmarks.md, such as: %s", row).isNotNull();
 		assertThat(statements).as(row).isEqualTo(Double.parseDouble(documented.group(2)));
 		long bytes = Long.parseLong(documented.group(3).replace(",", ""));
 		// versions of PostgreSQL differ a little, as does where pages are split
@@ -166,8 +166,8 @@ class CostDocsIntegrationTests {
 	}
 
 	private static String page() {
-		String page = Docs.page("performance.md");
-		int start = page.indexOf("## What does an operation cost?");
+		String page = Docs.page("benchmarks.md");
+		int start = page.indexOf("## Cost of an operation");
 		return page.substring(start, page.indexOf("\n## ", start + 1));
 	}
 
