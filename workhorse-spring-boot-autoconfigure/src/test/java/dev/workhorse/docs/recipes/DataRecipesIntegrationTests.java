@@ -108,7 +108,7 @@ class DataRecipesIntegrationTests {
 
 	@Test
 	void revokeClosesWhatDefaultPrivilegesHaveOpened() {
-		assertThatReaderEmitsUntil(Recipe.of("../learning/events.md", "Emit an event from SQL").inline("revoke"));
+		assertThatReaderEmitsUntil(Recipe.of("../learning/events-from-sql.md", "Let another role emit").inline("revoke"));
 	}
 
 	@Test

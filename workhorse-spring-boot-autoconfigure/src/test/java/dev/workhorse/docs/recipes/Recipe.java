@@ -10,17 +10,21 @@ import java.util.regex.Pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A section of a page in {@code docs/operating}.
+ * A page in {@code docs/operating}, or one of its sections.
  *
- * @param text from its heading to the next one
+ * @param text the page, or a section from its heading to the next one
  */
 record Recipe(String text) {
 
 	static Recipe of(String page, String heading) {
+		String text = ofPage(page).text();
+		assertThat(text).contains("# " + heading + "\n");
+		return new Recipe(text.split(Pattern.quote("# " + heading + "\n"), 2)[1].split("\n#{2,} ", 2)[0]);
+	}
+
+	static Recipe ofPage(String page) {
 		try {
-			String text = Files.readString(Path.of("../docs/operating", page));
-			assertThat(text).contains("# " + heading + "\n");
-			return new Recipe(text.split(Pattern.quote("# " + heading + "\n"), 2)[1].split("\n#{2,} ", 2)[0]);
+			return new Recipe(Files.readString(Path.of("../docs/operating", page)));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
