@@ -48,7 +48,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 
 /**
- * Reports errors to Sentry as {@code docs/operating/observability.md} advises. The tests
+ * Reports errors to Sentry as {@code docs/operating/sentry.md} advises. The tests
  * read the reports after the application has stopped, so that none is still to come.
  */
 @Tag(Kind.DOCS)
