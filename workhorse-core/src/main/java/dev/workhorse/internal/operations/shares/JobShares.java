@@ -39,18 +39,24 @@ public final class JobShares {
 
 	private static final int MAX_SHARES = 5;
 
+	/** The sample of a backlog: four fifths are its oldest jobs, the rest its newest. */
 	private static final int MAX_JOBS_OF_A_QUEUE = 5_000;
 
 	private static final int MIN_JOBS_OF_A_QUEUE = 25;
 
+	/** With over five queues, their samples shrink to this total. */
 	private static final int MAX_JOBS_OF_ALL_QUEUES = 25_000;
 
+	/** Failures are sampled among this many retrying jobs. */
 	private static final int MAX_RETRYING_JOBS_SCANNED = 10_000;
 
+	/** Failures are sampled among this many of the latest dead letters. */
 	private static final int MAX_DEAD_LETTERS_SCANNED = 500;
 
+	/** The sample of a type's failures: its newest jobs, with three failures each. */
 	private static final int MAX_FAILING_JOBS_OF_A_TYPE = 100;
 
+	/** The sample of slow failures: this many retrying jobs, and as many dead letters. */
 	private static final int MAX_FAILING_JOBS_OF_A_QUEUE = 200;
 
 	private final CallerTransaction transaction;
