@@ -1,5 +1,5 @@
 // Configures the site. .ci/build-site copies the manual into pages/, and sets the variables SITE_*.
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { env } from 'node:process';
 import { defineConfig } from 'vitepress';
 import { anchorOf, renderDiagrams, rewriteLinks, sitePathOf } from './markdown.js';
@@ -8,7 +8,7 @@ import { anchorOf, renderDiagrams, rewriteLinks, sitePathOf } from './markdown.j
  * Turns each section of the table of contents into a group of the sidebar.
  * @returns {import('vitepress').DefaultTheme.SidebarItem[]}
  */
-function sidebar() {
+function sidebarOfUsers() {
   const sections = readFileSync('pages/docs/README.md', 'utf8').split(/^## /m).slice(1);
   return sections.map((section, index) => ({
     text: section.split('\n')[0],
@@ -18,6 +18,37 @@ function sidebar() {
       link: `/${sitePathOf(`docs/${page}`)}`,
     })),
   }));
+}
+
+/** @param {string} folder */
+function pagesIn(folder) {
+  return readdirSync(`pages/${folder}`).sort().map((file) => `${folder}/${file}`);
+}
+
+/**
+ * Links to a page by its title.
+ * @param {string} page
+ */
+function itemOf(page) {
+  return { text: readFileSync(`pages/${page}`, 'utf8').split('\n')[0].replace(/^# /, ''), link: `/${sitePathOf(page)}` };
+}
+
+/**
+ * Gives the contributors' pages a sidebar of their own. A page gets that of the first path that matches it.
+ * @returns {import('vitepress').DefaultTheme.SidebarMulti}
+ */
+function sidebars() {
+  const contributors = [
+    { text: 'Contribute', items: ['CONTRIBUTING.md', 'docs/architecture.md', ...pagesIn('docs/contributing')].map(itemOf) },
+    { text: 'Decisions', items: pagesIn('docs/decisions').map(itemOf) },
+  ];
+  return {
+    '/CONTRIBUTING': contributors,
+    '/docs/architecture': contributors,
+    '/docs/contributing/': contributors,
+    '/docs/decisions/': contributors,
+    '/': sidebarOfUsers(),
+  };
 }
 
 export default defineConfig({
@@ -42,9 +73,10 @@ export default defineConfig({
       { text: 'Guide', link: '/docs/getting-started' },
       { text: 'All pages', link: '/docs/' },
       { text: 'Javadoc', link: '/api/index.html', target: '_self' },
+      { text: 'Contribute', link: '/CONTRIBUTING' },
       { text: env.SITE_VERSION ?? 'Changelog', link: '/CHANGELOG' },
     ],
-    sidebar: sidebar(),
+    sidebar: sidebars(),
     outline: [2, 3],
     search: {
       provider: 'local',
@@ -55,7 +87,7 @@ export default defineConfig({
             // Every page is about jobs, so the other words of a search decide.
             boostTerm: (term) => (/^jobs?$/.test(term) ? 0.1 : 1),
             // Lists of pages, past releases and internals mention everything, so they come after the pages that explain it.
-            boostDocument: (address) => (/CHANGELOG|\/(decisions|contributing)\/|\/docs\/#/.test(address) ? 0.3 : 1),
+            boostDocument: (address) => (/\/(changelog|architecture|contributing|decisions|docs\/#)/i.test(address) ? 0.3 : 1),
           },
         },
       },

@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Holds the pages together: links lead somewhere, and every page is in the table of
- * contents.
+ * Holds the pages together: links lead somewhere, and every page is listed in the table
+ * of contents or, if it is for contributors, in their guide.
  */
 class DocsPagesTests {
 
@@ -27,6 +27,10 @@ class DocsPagesTests {
 	private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```|`[^`\\n]*`");
 
 	private static final Pattern PACKAGE = Pattern.compile("(?m)^\\| `(dev\\.workhorse[a-z.]*)` \\| (.*) \\|$");
+
+	private static final String CONTENTS = "docs/README.md";
+
+	private static final String ARCHITECTURE = "docs/architecture.md";
 
 	private static final List<String> MODULES = List.of("workhorse-core", "workhorse-spring-boot-autoconfigure",
 			"workhorse-spring-boot-starter-test");
@@ -75,13 +79,22 @@ class DocsPagesTests {
 	}
 
 	@Test
-	void tableOfContentsNamesEveryPage() {
-		Path contents = Book.root().resolve("docs/README.md");
-		List<Path> linked = links(Book.read(contents)).stream()
-			.map((link) -> contents.resolveSibling(link).normalize())
-			.toList();
-		assertThat(linked)
-			.containsAll(Book.find("docs", ".md").stream().filter((page) -> !page.equals(contents)).toList());
+	void everyPageIsListedForItsReaders() {
+		List<String> pages = Book.find("docs", ".md").stream().map(Book::name).toList();
+		assertThat(pages).filteredOn((page) -> !page.equals(CONTENTS))
+			.allSatisfy((page) -> assertThat(pagesLinkedFrom(listOf(page))).as(listOf(page)).contains(page));
+	}
+
+	private static String listOf(String page) {
+		if (page.startsWith("docs/decisions/")) {
+			return ARCHITECTURE;
+		}
+		return (page.equals(ARCHITECTURE) || page.startsWith("docs/contributing/")) ? "CONTRIBUTING.md" : CONTENTS;
+	}
+
+	private static List<String> pagesLinkedFrom(String page) {
+		Path file = Book.root().resolve(page);
+		return links(Book.read(file)).stream().map((link) -> Book.name(file.resolveSibling(link).normalize())).toList();
 	}
 
 	@Test
