@@ -41,8 +41,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 /**
- * What each operation costs the database: the table in {@code docs/benchmarks.md} is
- * what is measured here, on a quiet server, where it does not depend on the machine.
+ * What each operation costs the database: the table in {@code docs/benchmarks.md} is what
+ * is measured here, on a quiet server, where it does not depend on the machine.
  */
 @Tag(Kind.COST)
 class CostDocsIntegrationTests {

@@ -108,7 +108,8 @@ class DataRecipesIntegrationTests {
 
 	@Test
 	void revokeClosesWhatDefaultPrivilegesHaveOpened() {
-		assertThatReaderEmitsUntil(Recipe.of("../learning/events-from-sql.md", "Let another role emit").inline("revoke"));
+		assertThatReaderEmitsUntil(
+				Recipe.of("../learning/events-from-sql.md", "Let another role emit").inline("revoke"));
 	}
 
 	@Test
