@@ -21,6 +21,9 @@ public final class LostAnswers extends DelegatingDataSource {
 
 	private final AtomicInteger left = new AtomicInteger();
 
+	private volatile Runnable delay = () -> {
+	};
+
 	/**
 	 * Create the data source.
 	 * @param target where statements go
@@ -38,6 +41,14 @@ public final class LostAnswers extends DelegatingDataSource {
 		this.left.set(answers);
 	}
 
+	/**
+	 * Run an action before the caller gets the answer to such a statement.
+	 */
+	public LostAnswers delayedBy(Runnable action) {
+		this.delay = action;
+		return this;
+	}
+
 	public int left() {
 		return this.left.get();
 	}
@@ -52,6 +63,9 @@ public final class LostAnswers extends DelegatingDataSource {
 	}
 
 	private Object lose(String method, Object[] arguments, Object result) throws SQLException {
+		if (method.equals("executeQuery")) {
+			this.delay.run();
+		}
 		if (method.equals("executeQuery") && this.left.getAndUpdate((count) -> Math.max(0, count - 1)) > 0) {
 			((ResultSet) result).close();
 			throw new SQLException("answer lost", "08006");

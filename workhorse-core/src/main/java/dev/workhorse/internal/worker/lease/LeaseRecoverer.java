@@ -1,6 +1,7 @@
 package dev.workhorse.internal.worker.lease;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -73,7 +74,10 @@ public final class LeaseRecoverer {
 			.filter((expired) -> !expired.workerAlive() || now - seen.getOrDefault(expired.lease(), now) > patience)
 			.map(ExpiredLease::lease)
 			.toList();
-		List<String> queues = (lost.isEmpty()) ? List.of() : this.leases.recover(lost, this.listeners::tellAttemptLost);
+		List<String> queues = new ArrayList<>(this.heartbeat.recoverLostClaims(this.listeners::tellAttemptLost));
+		if (!lost.isEmpty()) {
+			queues.addAll(this.leases.recover(lost, this.listeners::tellAttemptLost));
+		}
 		if (!queues.isEmpty()) {
 			logger.info("Recovered jobs with expired leases: {}", queues.size());
 		}

@@ -68,12 +68,12 @@ class SilentFailoverIntegrationTests {
 		jdbc.execute("create table booking (number integer)");
 		jdbc.execute("alter system set synchronous_standby_names = '*'");
 		jdbc.execute("select pg_reload_conf()");
-		TcpProxy proxy = TcpProxy.inFrontOf(primary.server().jdbcUrl("postgres"));
+		TcpProxy proxy = closeLater(TcpProxy.inFrontOf(primary.server().jdbcUrl("postgres")));
 		String url = proxy.jdbcUrl(primary.server().jdbcUrl("postgres"));
 		AtomicInteger ticks = new AtomicInteger();
 		startNode(url, ticks);
 		startNode(url, ticks);
-		closeLater(proxy);
+		closeLater(proxy::cutDropped);
 		enqueueOrders(caller, ORDERS / 2);
 		Polling.await("bookings").until(() -> count(jdbc, "booking") > ORDERS / 10);
 
