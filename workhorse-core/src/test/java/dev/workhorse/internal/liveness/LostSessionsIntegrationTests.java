@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 
@@ -14,6 +15,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.RetryPolicy;
+import dev.workhorse.docs.Docs;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.internal.worker.Nodes;
@@ -21,6 +23,7 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.PgBouncer;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.StatementCounter;
 import dev.workhorse.testsupport.TcpProxy;
@@ -29,6 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -90,6 +94,29 @@ class LostSessionsIntegrationTests {
 		assertThat(this.nodes.await(job, JobState.SUCCEEDED).attempt()).isEqualTo(2);
 		this.nodes.await(database.queue().enqueue("book", "next"), JobState.SUCCEEDED);
 		assertThat(this.logs.containing(CLOSING)).isNotEmpty();
+	}
+
+	// The sessions live on, or a pooler hides them, so only the manual's URL helps.
+	@ParameterizedTest(name = "behind PgBouncer: {0}")
+	@ValueSource(booleans = { false, true })
+	@EnabledIf("dev.workhorse.testsupport.PgBouncer#isInstalled")
+	void socketTimeoutOfTheManualHelpsWhereNothingCanBeProved(boolean pooled) throws InterruptedException {
+		String parameters = "targetServerType=primary&socketTimeout=30&loginTimeout=10";
+		assertThat(Docs.page("operating/failure-modes.md")).contains(parameters);
+		String direct = this.proxy.jdbcUrl(database.database().jdbcUrl());
+		try (PgBouncer pooler = PgBouncer.inFrontOf(direct,
+				Map.of(database.database().username(), database.database().password()))) {
+			String url = ((pooled) ? pooler.jdbcUrl() : direct) + "&" + parameters.replace("=30", "=3");
+			DataSource application = pool(url, 2);
+			this.nodes.start(application, (builder) -> builder.workerDataSource(pool(url, 3))
+				.handler(waitingHandler(application).retryPolicy(RetryPolicy.fixed(Duration.ofMillis(1)))));
+			UUID job = database.queue().enqueue("book", "order");
+			this.started.await();
+			this.proxy.drop();
+			this.goOn.countDown();
+			assertThat(this.nodes.await(job, JobState.SUCCEEDED).attempt()).isGreaterThan(1);
+			this.nodes.close();
+		}
 	}
 
 	@Test
@@ -185,8 +212,14 @@ class LostSessionsIntegrationTests {
 	}
 
 	private HikariDataSource pool(int size) {
+		return pool(this.proxy.jdbcUrl(database.database().jdbcUrl()), size);
+	}
+
+	private HikariDataSource pool(String url, int size) {
 		HikariDataSource pool = database.database().newDataSource((config) -> {
-			config.setJdbcUrl(this.proxy.jdbcUrl(database.database().jdbcUrl()));
+			config.setJdbcUrl(url);
+			config.setInitializationFailTimeout(-1);
+			config.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
 			config.setMaximumPoolSize(size);
 			config.setMinimumIdle(0);
 			config.setValidationTimeout(1_000);

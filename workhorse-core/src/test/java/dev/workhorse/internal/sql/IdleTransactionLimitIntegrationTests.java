@@ -8,7 +8,11 @@ import java.util.List;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.maintenance.Maintenance;
+import dev.workhorse.internal.worker.Nodes;
+import dev.workhorse.operations.Audit;
 import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.PgBouncer;
@@ -54,6 +58,20 @@ class IdleTransactionLimitIntegrationTests {
 	void joinedTransactionGetsNoLimit() {
 		SchemaJdbc jdbc = new SchemaJdbc(database.dataSource(), "workhorse").withIdleTransactionLimit();
 		assertThat(database.transaction().<String>execute((status) -> limitInTransaction(jdbc))).isEqualTo("0");
+	}
+
+	@Test
+	void cleanUpOfAWorkerHasTheLimit() {
+		StatementCounter counter = StatementCounter.on(database.dataSource());
+		database.jobs().cancel(database.queue().enqueue("mail", "old"), new Audit("anna", "not needed"));
+		database.clock().advance(Duration.ofDays(2));
+		try (Nodes nodes = new Nodes(database)) {
+			Loops.of(nodes.start(counter.dataSource(), (builder) -> builder)).step(Maintenance.class);
+		}
+		assertThat(database.count("job")).isZero();
+		assertThat(counter.sql()).filteredOn((sql) -> sql.contains("idle_in_transaction"))
+			.hasSizeGreaterThanOrEqualTo(counter.commits())
+			.isNotEmpty();
 	}
 
 	@Test
