@@ -18,15 +18,18 @@ final class PrimaryQueries implements Queries {
 
 	private final DatabaseGuard guard;
 
-	PrimaryQueries(Queries caller, DatabaseGuard guard) {
+	private final boolean doubtsPrimary;
+
+	PrimaryQueries(Queries caller, DatabaseGuard guard, boolean doubtsPrimary) {
 		this.caller = caller;
 		this.guard = guard;
+		this.doubtsPrimary = doubtsPrimary;
 	}
 
 	@Override
 	public <T> T execute(Function<Session, T> call) {
-		Optional<T> answer = this.caller.execute(
-				(session) -> session.isOnStandby(this.guard) ? Optional.empty() : Optional.of(call.apply(session)));
+		Optional<T> answer = this.caller.execute((session) -> session.isOnStandby(this.guard, this.doubtsPrimary)
+				? Optional.empty() : Optional.of(call.apply(session)));
 		return answer.orElseGet(() -> executeOnNewThread(call));
 	}
 
