@@ -144,7 +144,7 @@ class EffectGroupsIntegrationTests {
 		Step step = Step.checkpoint("charge", 1, value);
 		Effect effect = new Effect("charge", COMMIT_EFFECT, step.values(lease, Map.class), step);
 		Future<?> stored = this.handlers.submit(() -> {
-			assertThat(this.writer.store(effect, () -> false, (cause) -> true)).isNull();
+			assertThat(this.writer.store(effect, () -> false, () -> null, (cause) -> true)).isNull();
 			return assertThat(storedValues(lease)).containsExactly(value);
 		});
 		Polling.await("the waiting effect").until(() -> this.thread.getQueue().size() > waiting);

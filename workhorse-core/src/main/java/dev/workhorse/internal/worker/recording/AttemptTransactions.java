@@ -14,6 +14,7 @@ import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.internal.sql.DatabaseFailure;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.BoundTransactions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +57,7 @@ public final class AttemptTransactions {
 	 * @throws LeaseLostException if the attempt has lost its lease
 	 */
 	public void tagHandlerTransaction(Lease lease) {
+		BoundTransactions.recordUseOf(this.jdbc);
 		if (!this.jdbc.queryOne(BEGIN_HANDLER_TRANSACTION, lease.values(),
 				(row, index) -> row.getBoolean("has_lease"))) {
 			throw new LeaseLostException("Starting the handler");
@@ -68,6 +70,7 @@ public final class AttemptTransactions {
 	 * transaction commits.
 	 */
 	public void tagBatchTransaction(List<Lease> leases) {
+		BoundTransactions.recordUseOf(this.jdbc);
 		this.jdbc.extract(BEGIN_BATCH_TRANSACTION, Lease.values(leases), ResultSet::next);
 	}
 
