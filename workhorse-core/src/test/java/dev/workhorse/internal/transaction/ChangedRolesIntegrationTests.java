@@ -373,7 +373,7 @@ class ChangedRolesIntegrationTests {
 	}
 
 	private void count(String sql) {
-		if (sql.contains("pg_is_in_recovery")) {
+		if (sql.startsWith("select current_database(), cast(")) {
 			this.roleQueries.incrementAndGet();
 		}
 	}
