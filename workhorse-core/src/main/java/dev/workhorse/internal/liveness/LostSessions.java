@@ -121,7 +121,8 @@ public final class LostSessions extends Loop {
 
 	private void close(List<Connection> lost) throws SQLException {
 		if (!lost.isEmpty()) {
-			this.logger.info("Closing {} connections whose sessions the database no longer has, as after a failover",
+			this.logger.info(
+					"Closing the connections whose sessions the database no longer has, as after a failover: {}",
 					lost.size());
 		}
 		for (Connection connection : lost) {

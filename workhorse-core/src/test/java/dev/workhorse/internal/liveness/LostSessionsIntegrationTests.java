@@ -77,13 +77,13 @@ class LostSessionsIntegrationTests {
 
 	@ParameterizedTest(name = "shared pool: {0}")
 	@ValueSource(booleans = { false, true })
-	void hungLoopsAndHandlersGoOn(boolean shared) throws InterruptedException {
+	void hungLoopsAndHandlersGoOn(boolean shared) {
 		DataSource application = pool(5);
 		Workhorse node = this.nodes.start(application,
 				(builder) -> builder.workerDataSource((shared) ? application : pool(5))
 					.handler(waitingHandler(application).retryPolicy(RetryPolicy.fixed(Duration.ofMillis(1)))));
 		UUID job = database.queue().enqueue("book", "order");
-		this.started.await();
+		awaitHandler();
 		Polling.await("listening").until(() -> node.workerStatus().listening());
 		Loops loops = Loops.of(node);
 		loops.step(LostSessions.class);
@@ -100,18 +100,20 @@ class LostSessionsIntegrationTests {
 	@ParameterizedTest(name = "behind PgBouncer: {0}")
 	@ValueSource(booleans = { false, true })
 	@EnabledIf("dev.workhorse.testsupport.PgBouncer#isInstalled")
-	void socketTimeoutOfTheManualHelpsWhereNothingCanBeProved(boolean pooled) throws InterruptedException {
+	void socketTimeoutOfTheManualHelpsWhereNothingCanBeProved(boolean pooled) {
 		String parameters = "targetServerType=primary&socketTimeout=30&loginTimeout=10";
 		assertThat(Docs.page("operating/failure-modes.md")).contains(parameters);
 		String direct = this.proxy.jdbcUrl(database.database().jdbcUrl());
 		try (PgBouncer pooler = PgBouncer.inFrontOf(direct,
 				Map.of(database.database().username(), database.database().password()))) {
-			String url = ((pooled) ? pooler.jdbcUrl() : direct) + "&" + parameters.replace("=30", "=3");
+			String quicker = parameters.replace("=30", "=3");
+			String url = (pooled) ? pooler.jdbcUrl() + quicker.replace("targetServerType=primary", "")
+					: direct + "&" + quicker;
 			DataSource application = pool(url, 2);
 			this.nodes.start(application, (builder) -> builder.workerDataSource(pool(url, 3))
 				.handler(waitingHandler(application).retryPolicy(RetryPolicy.fixed(Duration.ofMillis(1)))));
 			UUID job = database.queue().enqueue("book", "order");
-			this.started.await();
+			awaitHandler();
 			this.proxy.drop();
 			this.goOn.countDown();
 			assertThat(this.nodes.await(job, JobState.SUCCEEDED).attempt()).isGreaterThan(1);
@@ -120,12 +122,12 @@ class LostSessionsIntegrationTests {
 	}
 
 	@Test
-	void stalledNetworkCostsNoAttempt() throws InterruptedException {
+	void stalledNetworkCostsNoAttempt() {
 		DataSource application = pool(2);
 		Workhorse node = this.nodes.start(application,
 				(builder) -> builder.workerDataSource(pool(5)).handler(waitingHandler(application).maxAttempts(1)));
 		UUID job = database.queue().enqueue("book", "order");
-		this.started.await();
+		awaitHandler();
 		Loops loops = Loops.of(node);
 		loops.step(LostSessions.class);
 		this.proxy.stall();
@@ -137,7 +139,7 @@ class LostSessionsIntegrationTests {
 	}
 
 	@Test
-	void handlerThatTimesOutOnADroppedConnectionFreesItsOrderedKey() throws InterruptedException {
+	void handlerThatTimesOutOnADroppedConnectionFreesItsOrderedKey() {
 		DataSource application = pool(1);
 		Workhorse node = this.nodes.start(application,
 				(builder) -> builder.workerDataSource(database.dataSource())
@@ -146,7 +148,7 @@ class LostSessionsIntegrationTests {
 		EnqueueOptions key = EnqueueOptions.defaults().concurrencyKey("anna");
 		UUID hanging = database.queue().enqueue("book", "first", key);
 		UUID next = database.queue().enqueue("book", "second", key);
-		this.started.await();
+		awaitHandler();
 		this.proxy.drop();
 		this.goOn.countDown();
 		Polling.await("the handler's statement")
@@ -203,6 +205,10 @@ class LostSessionsIntegrationTests {
 		}
 	}
 
+	private void awaitHandler() {
+		Polling.await("the handler").until(() -> this.started.getCount() == 0);
+	}
+
 	private HandlerDefinition waitingHandler(DataSource application) {
 		return HandlerDefinition.of("book", String.class, (payload, job) -> {
 			this.started.countDown();
@@ -218,6 +224,8 @@ class LostSessionsIntegrationTests {
 	private HikariDataSource pool(String url, int size) {
 		HikariDataSource pool = database.database().newDataSource((config) -> {
 			config.setJdbcUrl(url);
+			config.setUsername(database.database().username());
+			config.setPassword(database.database().password());
 			config.setInitializationFailTimeout(-1);
 			config.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
 			config.setMaximumPoolSize(size);
