@@ -1,8 +1,12 @@
 package dev.workhorse.growth;
 
+import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 
+import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.maintenance.Maintenance.Removed;
+import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.Tag;
@@ -21,6 +25,78 @@ class RetentionGrowthIntegrationTests extends AbstractGrowthTests {
 			seedKeptJobs(size);
 			return blocks(() -> assertThat(maintain()).isEqualTo(new Removed(0, 0)));
 		});
+	}
+
+	@Test
+	void restartDoesNotReadAllKeptJobsAgain() {
+		assertFlat("blocks for the first clean-up after a restart", TestSize.of(2_000, 10_000), (size) -> {
+			seedKeptJobs(size);
+			return blocks(() -> assertThat(maintainAfterRestart()).isZero());
+		});
+	}
+
+	@Test
+	void everyKeptJobIsRevisitedAlthoughEachCleanUpFollowsARestart() {
+		seedKeptJobs(2_500);
+		for (String payloads : List.of("'1', '1000', '1001', '2500'", "'2', '999', '1002', '2499'")) {
+			sql("update workhorse.job set key_hash = null where payload in (%s)".formatted(payloads));
+			assertThat(maintainAfterRestart() + maintainAfterRestart() + maintainAfterRestart()).isEqualTo(4);
+		}
+	}
+
+	@Test
+	void everyOrphanedSignalGoesAlthoughEachCleanUpFollowsARestart() {
+		seedFinishedJobs(1_200);
+		sql("""
+				insert into workhorse.event (id, name, payload, job_id, emitted_at, dispatched_at)
+				select gen_random_uuid(), 'workhorse.signal/go', '1', id, now(), now() from workhorse.job""");
+		sql("update workhorse.event set job_id = 'ffffffff-ffff-ffff-ffff-ffffffffffff' where ctid = '(0,1)'");
+		maintainAfterRestart();
+		assertThat(count("event")).isEqualTo(1_200);
+		maintainAfterRestart();
+		assertThat(count("event")).isEqualTo(1_199);
+	}
+
+	@Test
+	void restartRemovesTheJobsThatHaveBecomeDueMeanwhile() {
+		seedKeptJobs(3_500);
+		this.node.run(this.node.queue().enqueue("work", ""));
+		sql("update workhorse.job_outcome set finished_at = now() - interval '2 days' where started_at is not null");
+		assertThat(maintainAfterRestart()).isOne();
+	}
+
+	@Test
+	void changedRetentionVisitsAllJobsAndRemovesNoneEarly() {
+		seedKeptJobs(3_500);
+		sql("update workhorse.job set key_hash = null where payload = '3400'");
+		assertThat(maintainAfterRestart(Duration.ofDays(4))).isZero();
+		assertThat(maintainAfterRestart(Duration.ofDays(2))).isOne();
+	}
+
+	// The job ends before the position, as it does after the clock was set back.
+	@Test
+	void jobBehindTheStoredPositionGoesWithinOneRound() {
+		seedKeptJobs(2_500);
+		this.node.run(this.node.queue().enqueue("work", ""));
+		sql("update workhorse.job_outcome set finished_at = now() - interval '9 days' where started_at is not null");
+		assertThat(maintainAfterRestart() + maintainAfterRestart() + maintainAfterRestart()).isOne();
+	}
+
+	// Nodes of earlier releases delete positions with the same statement.
+	@Test
+	void positionsGoOnceNoNodeStoresThem() {
+		seedKeptJobs(3_500);
+		sql("update workhorse.shared_look set begun_at = begun_at - interval '1 hour'");
+		maintainAfterRestart(Duration.ofDays(4));
+		assertThat(count("shared_look")).isZero();
+		sql("update workhorse.job set key_hash = null where payload = '3400'");
+		assertThat(maintainAfterRestart()).isOne();
+	}
+
+	@Test
+	void smallStoreWritesNoPosition() {
+		seedKeptJobs(900);
+		assertThat(count("shared_look")).isZero();
 	}
 
 	@Test
@@ -96,6 +172,18 @@ class RetentionGrowthIntegrationTests extends AbstractGrowthTests {
 					this.jdbc.queryForList("select unnest(workhorse.with_relatives(array[?]))", UUID.class, last))
 				.containsExactly(last));
 		});
+	}
+
+	private long maintainAfterRestart() {
+		return maintainAfterRestart(RetentionSettings.DEFAULTS.succeeded());
+	}
+
+	private long maintainAfterRestart(Duration retention) {
+		Duration day = Duration.ofDays(1);
+		return new Maintenance(this.counter.dataSource(), "workhorse",
+				new RetentionSettings(retention, day, day, day, day))
+			.run()
+			.jobs();
 	}
 
 	private long updatedRows() {

@@ -28,7 +28,7 @@ public final class Review extends Loop {
 	 */
 	private final Runnable checks;
 
-	private final MissedPrerequisiteEndScan missedPrerequisiteEnds = new MissedPrerequisiteEndScan();
+	private final JobIdScan missedPrerequisiteEnds = JobIdScan.ofMissedPrerequisiteEnds();
 
 	public Review(SchemaJdbc jdbc, Runnable checks) {
 		super("review");
@@ -44,7 +44,7 @@ public final class Review extends Loop {
 	@Override
 	protected Duration round() {
 		this.checks.run();
-		this.missedPrerequisiteEnds.checkNextBatch(this.jdbc);
+		this.missedPrerequisiteEnds.runNextBatch(this.jdbc);
 		return INTERVAL;
 	}
 

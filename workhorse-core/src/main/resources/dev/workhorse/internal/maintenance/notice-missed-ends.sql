@@ -1,5 +1,5 @@
 -- A safety net for dependent jobs, in case the trigger notice_end did not report that a prerequisite has ended. The
--- trigger does not fire under session_replication_role = replica. The statement checks the next :max_jobs prerequisites
+-- trigger does not fire under session_replication_role = replica. The statement checks the next :max_rows prerequisites
 -- that dependents are waiting for. An unfinished prerequisite should have a job_run row with the flag watched. For each
 -- that has none, it inserts a row into link_notice, which causes a check of its dependents. A duplicate notice is
 -- harmless. Returns the next cursor, or no row after the last page.
@@ -16,7 +16,7 @@ with recursive seen (job_id, step) as (
     order by job_waiter.watched_id
     limit 1
   ) as next
-  where seen.step < :max_jobs
+  where seen.step < :max_rows
 ),
 noticed as (
   insert into workhorse.link_notice (job_id)
@@ -25,4 +25,4 @@ noticed as (
   where seen.step > 0
     and (select job_run.watched from workhorse.job_run where job_run.job_id = seen.job_id) is not true
 )
-select job_id from seen where step = :max_jobs
+select job_id from seen where step = :max_rows
