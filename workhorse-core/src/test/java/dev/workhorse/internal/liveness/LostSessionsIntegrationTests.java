@@ -101,12 +101,12 @@ class LostSessionsIntegrationTests {
 	@ValueSource(booleans = { false, true })
 	@EnabledIf("dev.workhorse.testsupport.PgBouncer#isInstalled")
 	void socketTimeoutOfTheManualHelpsWhereNothingCanBeProved(boolean pooled) {
-		String parameters = "targetServerType=primary&socketTimeout=30&loginTimeout=10";
+		String parameters = "targetServerType=primary&socketTimeout=30&loginTimeout=10&connectTimeout=3";
 		assertThat(Docs.page("operating/failure-modes.md")).contains(parameters);
 		String direct = this.proxy.jdbcUrl(database.database().jdbcUrl());
 		try (PgBouncer pooler = PgBouncer.inFrontOf(direct,
 				Map.of(database.database().username(), database.database().password()))) {
-			String quicker = parameters.replace("=30", "=3");
+			String quicker = parameters.replace("socketTimeout=30", "socketTimeout=3");
 			String url = (pooled) ? pooler.jdbcUrl() + quicker.replace("targetServerType=primary", "")
 					: direct + "&" + quicker;
 			DataSource application = pool(url, 2);
