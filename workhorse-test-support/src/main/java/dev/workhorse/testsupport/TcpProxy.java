@@ -128,7 +128,7 @@ public final class TcpProxy implements AutoCloseable {
 	 * Cuts the dropped connections, as TCP does when it finally gives up.
 	 */
 	public void cutDropped() {
-		for (Link link : this.dropped) {
+		for (Link link : List.copyOf(this.dropped)) {
 			link.close();
 			this.dropped.remove(link);
 		}
