@@ -195,7 +195,7 @@ class DeploymentRecipesIntegrationTests {
 	@EnabledIf(value = "dev.workhorse.testsupport.PgBouncer#isInstalled", disabledReason = "There is no PgBouncer")
 	void secondServiceRunsBehindPgBouncerWithARoleForItsWorker() throws SQLException {
 		this.database.addClutter();
-		Recipe recipe = Recipe.of("pgbouncer.md", "Give the worker its planner settings");
+		Recipe recipe = Recipe.of("database.md", "Give the worker its planner settings");
 		this.database.signIn("admin", "shop").execute(recipe.block("sql"));
 		String schema = Recipe.of("shared-database.md", "Run two services on one database").block("properties");
 		try (PgBouncer pooler = PgBouncer.inFrontOf(this.database.jdbcUrl(),
