@@ -5,7 +5,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of the session behind one connection. It does not refer to the
+ * Records what is known of the session behind one connection. It does not refer to the
  * connection, so that a discarded one can be collected.
  */
 final class WatchedConnection {

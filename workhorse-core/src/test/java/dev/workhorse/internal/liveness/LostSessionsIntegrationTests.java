@@ -17,6 +17,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.docs.Docs;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.wakeup.Notifications;
 import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.operations.JobState;
@@ -161,6 +162,17 @@ class LostSessionsIntegrationTests {
 		Loops.of(node).advance(Duration.ofSeconds(61));
 		this.nodes.await(hanging, JobState.FAILED);
 		this.nodes.await(next, JobState.SUCCEEDED);
+	}
+
+	@Test
+	void listenerGivesUpADroppedConnectionWhoseSessionLivesOn() {
+		Workhorse node = this.nodes.start((builder) -> builder.workerDataSource(pool(5)));
+		Polling.await("listening").until(() -> node.workerStatus().listening());
+		Notifications listener = Loops.of(node).loop(Notifications.class);
+		long rounds = listener.rounds();
+		this.proxy.drop();
+		listener.stop();
+		Polling.await("the end of the round").until(() -> listener.rounds() > rounds);
 	}
 
 	@Test

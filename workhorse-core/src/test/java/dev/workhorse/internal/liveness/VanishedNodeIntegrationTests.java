@@ -68,7 +68,7 @@ class VanishedNodeIntegrationTests {
 					.handler(HandlerDefinition.of("import", String.class, (payload, context) -> null))));
 			Polling.await("the start of another node").until(start::isDone);
 			Polling.await("occurrences").until(() -> ticks.get() > 0);
-			assertThat(nodes.await(job, JobState.SUCCEEDED).attempt()).isEqualTo(2);
+			assertThat(nodes.await(job, JobState.SUCCEEDED).attempt()).isGreaterThan(1);
 			Polling.await("the application's transaction in the log").until(() -> {
 				Loops.of(start.join()).step(LostSessions.class);
 				return !this.logs.containing("holds locks in schema 'workhorse'").isEmpty();

@@ -12,8 +12,10 @@ import java.util.Set;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.OwnPostgresServer;
 import dev.workhorse.testsupport.PgBouncer;
 import dev.workhorse.testsupport.Polling;
+import dev.workhorse.testsupport.PostgresServer;
 import dev.workhorse.testsupport.TcpProxy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -127,6 +129,21 @@ class WatchedConnectionsIntegrationTests {
 		assertThat(check(new ServerSessions(this.url, Instant.EPOCH, Set.of(), true, true, false))).isEmpty();
 		endSession(young);
 		assertThat(check(onAnotherServer(sessions()))).containsExactlyInAnyOrder(seen, young);
+	}
+
+	@Test
+	void connectionToAStandbyStaysOpenAlthoughTheUrlAlsoLeadsToThePrimary() throws SQLException {
+		try (OwnPostgresServer primary = PostgresServer.startOwn();
+				OwnPostgresServer standby = primary.startStandby()) {
+			String both = this.proxy.jdbcUrl(primary.server().jdbcUrl("postgres"));
+			this.proxy.leadTo(primary.server().jdbcUrl("postgres"));
+			Connection asking = watch(both);
+			check(sessions(asking));
+			this.proxy.leadTo(standby.server().jdbcUrl("postgres"));
+			Connection reading = watch(both);
+			assertThat(check(sessions(reading))).isEmpty();
+			assertThat(check(onAnotherServer(sessions(asking)))).containsExactly(asking);
+		}
 	}
 
 	@Test
