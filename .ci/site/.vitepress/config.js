@@ -83,11 +83,17 @@ export default defineConfig({
       options: {
         detailedView: true,
         miniSearch: {
+          // A version such as 0.8.0 is one word. Its single digits would match every table of figures.
+          options: { tokenize: (text) => text.match(/\d+(?:\.\d+)+|[^\s\p{P}]+/gu) ?? [] },
           searchOptions: {
-            // Every page is about jobs, so the other words of a search decide.
-            boostTerm: (term) => (/^jobs?$/.test(term) ? 0.1 : 1),
-            // Lists of pages, past releases and internals mention everything, so they come after the pages that explain it.
-            boostDocument: (address) => (/\/(changelog|architecture|contributing|decisions|docs\/#)/i.test(address) ? 0.3 : 1),
+            // 0.7.0 is not a misspelling of 0.8.0.
+            fuzzy: (term) => (/^\d/.test(term) ? false : 0.2),
+            // "I" and "a" start too many words, so a short word is completed only while it is being typed.
+            prefix: (term, index, terms) => term.length > 2 || index === terms.length - 1,
+            // Every page is about jobs, and most questions start alike, so the other words of a search decide.
+            boostTerm: (term) => (/^(jobs?|how|do|i|a|my|the)$/.test(term) ? 0.1 : 1),
+            // Lists of pages, past releases, measurements and internals mention everything, so they come after the pages that explain it.
+            boostDocument: (address) => (/\/(changelog|benchmarks|architecture|contributing|decisions|docs\/#)/i.test(address) ? 0.3 : 1),
           },
         },
       },
