@@ -40,7 +40,7 @@ public final class LostSessions extends Loop {
 
 	private final WatchedConnections connections = new WatchedConnections();
 
-	private final SilentTransactions silentTransactions = new SilentTransactions();
+	private final SilentTransactions silentTransactions;
 
 	private final DataSource worker;
 
@@ -56,7 +56,12 @@ public final class LostSessions extends Loop {
 	 * its connections may hang
 	 */
 	public LostSessions(DataSource worker, @Nullable DataSource reserve) {
+		this(worker, reserve, new SilentTransactions());
+	}
+
+	LostSessions(DataSource worker, @Nullable DataSource reserve, SilentTransactions silentTransactions) {
 		super("session-check");
+		this.silentTransactions = silentTransactions;
 		this.worker = worker;
 		this.reserve = reserve;
 	}
@@ -78,7 +83,7 @@ public final class LostSessions extends Loop {
 		}
 		catch (SQLException | DataAccessException ex) {
 			if (DatabaseFailure.isPrivilegeMissing(ex)) {
-				logMissingPrivilegeOnce(ex);
+				logMissingPrivilegeOnce("dead connections stay open", ex);
 				return RETRY_DELAY_WITHOUT_PRIVILEGE;
 			}
 			// The other loops report an outage, and a slow database is no failure.
@@ -87,11 +92,13 @@ public final class LostSessions extends Loop {
 		}
 	}
 
-	private void logMissingPrivilegeOnce(Exception refusal) {
+	private void logMissingPrivilegeOnce(String consequence, Exception refusal) {
 		if (!this.refusalLogged) {
 			this.refusalLogged = true;
-			this.logger.info("Could not list the database's sessions, so dead connections stay open; "
-					+ "grant select on pg_stat_activity and pg_locks: {}", DatabaseFailure.cause(refusal));
+			this.logger.info(
+					"Could not list the database's sessions, so {}; "
+							+ "grant select on pg_stat_activity and pg_locks: {}",
+					consequence, DatabaseFailure.cause(refusal));
 		}
 	}
 
@@ -114,9 +121,23 @@ public final class LostSessions extends Loop {
 		close(this.connections.removeLost(snapshot, sessions));
 		if (sessions.anySilent() && this.nextSilentTransactions.hasPassed()) {
 			this.nextSilentTransactions = Deadline.after(SILENT_TRANSACTIONS_INTERVAL);
-			this.silentTransactions.log(new JdbcTemplate(new SingleConnectionDataSource(connection, true)));
+			logSilentTransactions(connection);
 		}
 		return INTERVAL;
+	}
+
+	// Only this needs pg_locks, so a refusal must not delay the next check.
+	private void logSilentTransactions(Connection connection) {
+		try {
+			this.silentTransactions.log(new JdbcTemplate(new SingleConnectionDataSource(connection, true)));
+		}
+		catch (DataAccessException ex) {
+			if (!DatabaseFailure.isPrivilegeMissing(ex)) {
+				throw ex;
+			}
+			this.nextSilentTransactions = Deadline.after(RETRY_DELAY_WITHOUT_PRIVILEGE);
+			logMissingPrivilegeOnce("silent transactions are not logged", ex);
+		}
 	}
 
 	private void close(List<Connection> lost) throws SQLException {

@@ -2,6 +2,7 @@ package dev.workhorse.internal.liveness;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -203,6 +204,22 @@ class LostSessionsIntegrationTests {
 				.startsWith("INFO");
 			admin.execute("grant select on pg_stat_activity, pg_locks to pg_signal_backend");
 			assertThat(sessions.runOnce()).isEqualTo(Duration.ofSeconds(8));
+		}
+	}
+
+	@Test
+	void roleThatMayNotReadTheLocksGoesOnChecking() throws SQLException {
+		try (TestDatabase own = TestDatabase.create("empty", (dataSource) -> {
+		}); Connection silent = own.newConnection(); Statement statement = silent.createStatement()) {
+			statement.execute("revoke select on pg_locks from public");
+			statement.execute("begin");
+			LostSessions sessions = new LostSessions(
+					own.newDataSource((config) -> config.setConnectionInitSql("set role pg_read_all_stats")), null,
+					new SilentTransactions(Duration.ZERO));
+			Polling.await("the refusal").until(() -> {
+				assertThat(sessions.runOnce()).isEqualTo(Duration.ofSeconds(8));
+				return !this.logs.containing("silent transactions are not logged").isEmpty();
+			});
 		}
 	}
 
