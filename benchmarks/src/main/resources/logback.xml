@@ -5,6 +5,8 @@
 			<pattern>%d{HH:mm:ss.SSS} %-5level [%thread] %logger{30} - %msg%n</pattern>
 		</encoder>
 	</appender>
+	<!-- It reports that it cannot stop a server which a workload has killed -->
+	<logger name="io.zonky.test.db.postgres.embedded.EmbeddedPostgres" level="OFF"/>
 	<root level="warn">
 		<appender-ref ref="CONSOLE"/>
 	</root>

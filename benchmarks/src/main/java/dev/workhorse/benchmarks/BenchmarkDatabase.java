@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -26,9 +27,14 @@ import org.springframework.jdbc.core.JdbcTemplate;
  */
 final class BenchmarkDatabase implements AutoCloseable {
 
+	/** The {@code application_name} of the pools that are measured. */
+	static final String NODE = "node";
+
+	static final String SHARED_BUFFERS = "512MB";
+
 	private static final Map<String, String> SETTINGS = Map.of("fsync", "on", "synchronous_commit", "on",
-			"shared_buffers", "512MB", "min_wal_size", "2GB", "max_wal_size", "8GB", "checkpoint_timeout", "1h",
-			"max_connections", "400", "shared_preload_libraries", "pg_stat_statements");
+			"min_wal_size", "2GB", "max_wal_size", "8GB", "checkpoint_timeout", "1h", "max_connections", "400",
+			"shared_preload_libraries", "pg_stat_statements");
 
 	/** As the auto-configuration sets them on the worker's own connections. */
 	static final String PLANNER_SETTINGS = PlannerSettings.SQL;
@@ -63,7 +69,13 @@ final class BenchmarkDatabase implements AutoCloseable {
 	private final SimulatedNetwork network;
 
 	BenchmarkDatabase(Distance distance) throws IOException, SQLException {
-		this.server = PostgresServer.startOwn(SETTINGS);
+		this(distance, SHARED_BUFFERS);
+	}
+
+	BenchmarkDatabase(Distance distance, String sharedBuffers) throws IOException, SQLException {
+		Map<String, String> settings = new HashMap<>(SETTINGS);
+		settings.put("shared_buffers", sharedBuffers);
+		this.server = PostgresServer.startOwn(settings);
 		this.database = TestDatabase.createOn(this.server.server(), "benchmarks",
 				(dataSource) -> Workhorse.builder(dataSource).build().prepareSchema());
 		this.jdbc = new JdbcTemplate(this.database.dataSource());
@@ -92,6 +104,19 @@ final class BenchmarkDatabase implements AutoCloseable {
 	void settle() {
 		this.jdbc.execute("vacuum (analyze)");
 		checkpoint();
+	}
+
+	/**
+	 * Kill the server, and start it again.
+	 * @return the time from that start until it answers
+	 */
+	Duration crashAndRecover() throws SQLException {
+		this.server.kill();
+		long start = System.nanoTime();
+		this.server.start();
+		Duration time = Duration.ofNanos(System.nanoTime() - start);
+		this.database.dataSource().unwrap(HikariDataSource.class).getHikariPoolMXBean().softEvictConnections();
+		return time;
 	}
 
 	void truncate() {
@@ -175,6 +200,7 @@ final class BenchmarkDatabase implements AutoCloseable {
 
 	private void connect(HikariConfig config) {
 		config.setJdbcUrl(jdbcUrl());
+		config.addDataSourceProperty("ApplicationName", NODE);
 		config.addDataSourceProperty("socketFactory", RoundTrips.class.getName());
 	}
 

@@ -12,11 +12,11 @@ import org.slf4j.LoggerFactory;
 public final class Benchmarks {
 
 	private static final List<Workload> WORKLOADS = List.of(new RequestsWorkload(), new SteadyWorkload(),
-			new FleetWorkload(), new DistanceWorkload(), new KeyedEventsWorkload(), new DrainWorkload(),
-			new WorkflowsWorkload(), new GroupWorkload(), new BulkWorkload(), new BacklogWorkload(),
-			new OldSnapshotLimitsWorkload(), new LimitsWorkload(), new PausedWorkload(), new ViewsWorkload(),
-			new WatchingWorkload(), new IdleWorkload(), new StoresWorkload(), new MemoryWorkload(),
-			new EffectsWorkload(), new FlowWorkload());
+			new DayWorkload(), new SizingWorkload(), new BackendMemoryWorkload(), new FleetWorkload(),
+			new DistanceWorkload(), new KeyedEventsWorkload(), new DrainWorkload(), new WorkflowsWorkload(),
+			new GroupWorkload(), new BulkWorkload(), new BacklogWorkload(), new OldSnapshotLimitsWorkload(),
+			new LimitsWorkload(), new PausedWorkload(), new ViewsWorkload(), new WatchingWorkload(), new IdleWorkload(),
+			new StoresWorkload(), new MemoryWorkload(), new EffectsWorkload(), new FlowWorkload());
 
 	private Benchmarks() {
 	}

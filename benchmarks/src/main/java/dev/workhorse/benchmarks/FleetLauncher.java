@@ -43,6 +43,16 @@ final class FleetLauncher {
 		return new Started(fleet, workers, webNodes);
 	}
 
+	/**
+	 * Start a single node. If its system removes finished jobs, it does that too.
+	 */
+	FleetNode startWithRemoval(JobSystem system, Traffic traffic) {
+		if (system == JobSystem.WORKHORSE) {
+			return WorkhorseNode.workerWithRemoval(pool(system + " 0"), workerPool(0), traffic, this.flow);
+		}
+		return startWorker(new Fleet(system, 1, 0, QueueLimit.NONE, true), 0);
+	}
+
 	private FleetNode startWorker(Fleet fleet, int number) {
 		DataSource pool = pool(fleet.system() + " " + number);
 		Duration poll = (fleet.webNodes() > 0) ? DbSchedulerNode.POLL_FOR_WEB_NODE : DbSchedulerNode.POLL;

@@ -8,8 +8,19 @@ package dev.workhorse.benchmarks;
  */
 public record Payload(long number, String text) {
 
-	/** Makes about 200 bytes of JSON. */
-	private static final String SMALL = "x".repeat(170);
+	static final int SMALL_BYTES = 200;
+
+	/** About what the names and the number take. */
+	private static final int OTHER_BYTES = 30;
+
+	private static final String SMALL = text(SMALL_BYTES);
+
+	/**
+	 * Return the text that makes about so many bytes of JSON.
+	 */
+	static String text(int bytes) {
+		return "x".repeat(bytes - OTHER_BYTES);
+	}
 
 	static Payload small(long number) {
 		return new Payload(number, SMALL);

@@ -13,9 +13,11 @@ import java.util.stream.Collectors;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * How long processes have been on a processor. Those that have ended are not counted.
+ * How long processes have been on a processor.
  */
 final class ProcessorTime {
+
+	private static final Duration CLOCK_TICK = Duration.ofMillis(10);
 
 	private ProcessorTime() {
 	}
@@ -32,6 +34,31 @@ final class ProcessorTime {
 			.map((process) -> of(process).minus(before.getOrDefault(process, Duration.ZERO)))
 			.filter((spent) -> !spent.isNegative())
 			.reduce(Duration.ZERO, Duration::plus);
+	}
+
+	/**
+	 * Start to measure a server over minutes, in which autovacuum's workers come and go.
+	 * Only Linux tells the time of those that have ended, and only in clock ticks.
+	 */
+	static Supplier<Duration> ofServerAndEndedProcessesFromNow(JdbcTemplate server) {
+		ProcessHandle postmaster = session(server).parent().orElseThrow();
+		Supplier<Duration> total = () -> postmaster.children()
+			.map(ProcessorTime::of)
+			.reduce(ofEndedChildren(postmaster), Duration::plus);
+		Duration before = total.get();
+		return () -> total.get().minus(before);
+	}
+
+	private static Duration ofEndedChildren(ProcessHandle parent) {
+		try {
+			String stat = Files.readString(Path.of("/proc", Long.toString(parent.pid()), "stat"));
+			// after the command's name, cutime and cstime are the 14th and 15th field
+			String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+			return CLOCK_TICK.multipliedBy(Long.parseLong(fields[13]) + Long.parseLong(fields[14]));
+		}
+		catch (IOException ex) {
+			return Duration.ZERO;
+		}
 	}
 
 	/**

@@ -39,6 +39,16 @@ final class SteadyFlow {
 
 	private final Queue<Double> delays = new ConcurrentLinkedQueue<>();
 
+	private final String text;
+
+	SteadyFlow() {
+		this(Payload.SMALL_BYTES);
+	}
+
+	SteadyFlow(int payloadBytes) {
+		this.text = Payload.text(payloadBytes);
+	}
+
 	void handle(long number) {
 		this.delays.add((System.nanoTime() - Objects.requireNonNull(this.sent.remove(number))) / 1e6);
 		LockSupport.parkNanos(HANDLER.toNanos());
@@ -76,10 +86,17 @@ final class SteadyFlow {
 		return awaitEnds(Producers.callAtRandom(rate, length, () -> sendOne(enqueue)));
 	}
 
+	/**
+	 * Send one job, and wait until it has ended.
+	 */
+	void sendSingle(BiConsumer<String, Payload> enqueue) {
+		sendAtRandom(enqueue, 1, Duration.ofNanos(1));
+	}
+
 	private void sendOne(BiConsumer<String, Payload> enqueue) {
 		long number = this.numbers.incrementAndGet();
 		this.sent.put(number, System.nanoTime());
-		enqueue.accept("steady-" + number, Payload.small(number));
+		enqueue.accept("steady-" + number, new Payload(number, this.text));
 	}
 
 	private List<Double> awaitEnds(ExecutorService producers) {

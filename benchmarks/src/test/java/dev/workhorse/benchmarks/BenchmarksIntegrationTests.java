@@ -10,6 +10,8 @@ import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +53,26 @@ class BenchmarksIntegrationTests {
 			.contains("| Workhorse | db-scheduler | JobRunr | DBOS |", "with `--round-trip 0.5 --commit 1`")
 			.containsPattern("64 threads, jobs a second( \\| \\d[^|]+\\)){4}")
 			.containsPattern("a step, ms \\| \\d[^|]+\\| – \\| – \\| \\d");
+	}
+
+	@Test
+	void storesHoldTheJobsOfThePast(CapturedOutput output) throws Exception {
+		Benchmarks.run(Arguments.parse("--only", "day", "--case", "workhorse,jobrunr,dbos", "--warm-up", "0", "--scale",
+				"0.001"));
+		for (String system : List.of("Workhorse", "JobRunr", "DBOS")) {
+			assertThat(output).containsPattern("\\| " + system + "( \\| [\\d,.]+){4} \\| 4,3\\d\\d \\|");
+		}
+		assertThat(output).contains("its server started in", "their vacuum took");
+		Benchmarks.run(Arguments.parse("--only", "sizing", "--case", "long-ttl", "--warm-up", "0", "--scale", "0.001"));
+		assertThat(output).containsPattern("a ttl of three days \\| [\\d,]+ \\| 2,59\\d \\|");
+	}
+
+	@Test
+	@EnabledOnOs(OS.LINUX)
+	void measuresTheMemoryOfANodesBackends(CapturedOutput output) throws Exception {
+		Benchmarks.run(
+				Arguments.parse("--only", "backend-memory", "--scale", "0.01", "--report", "target/backend-memory.md"));
+		assertThat(output).containsPattern("also the page \\| 15 \\| [1-9]");
 	}
 
 	@Test
