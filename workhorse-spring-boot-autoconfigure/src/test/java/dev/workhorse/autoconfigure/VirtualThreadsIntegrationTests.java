@@ -24,6 +24,7 @@ import dev.workhorse.EnqueueOutcome;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.EnqueueResult;
 import dev.workhorse.Queue;
+import dev.workhorse.autoconfigure.internal.PropertyWarnings;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.internal.loop.HandlerInterrupts;
 import dev.workhorse.testsupport.Polling;
@@ -61,6 +62,42 @@ class VirtualThreadsIntegrationTests {
 	@EnabledForJreRange(min = JRE.JAVA_21)
 	void handlersRunOnVirtualThreadsWhereTheApplicationUsesThem() {
 		assertThat(classOfTheThread(true)).isEqualTo("\"VirtualThread\"");
+	}
+
+	@Test
+	@EnabledForJreRange(min = JRE.JAVA_21)
+	void computingHandlersOnPlatformThreadsLeaveVirtualThreadsToTheProbes() {
+		int carriers = Runtime.getRuntime().availableProcessors();
+		application(true)
+			.withPropertyValues("workhorse.worker.virtual-threads=false",
+					"workhorse.worker.queues.default.concurrency=" + carriers)
+			.run((context) -> {
+				Handler handler = context.getBean(Handler.class);
+				try {
+					context.getBean(Queue.class)
+						.enqueueAll(Collections.nCopies(carriers,
+								new EnqueueRequest("compute", null, EnqueueOptions.defaults())));
+					Polling.await("a handler for each carrier").until(() -> handler.computing.get() == carriers);
+					Future<String> probe = new VirtualThreadTaskExecutor().submit(() -> "UP");
+					Polling.await("the answer to the probe").until(probe::isDone);
+				}
+				finally {
+					handler.computed = true;
+				}
+			});
+	}
+
+	@Test
+	void propertyGivesHandlersVirtualThreadsOrSaysThatJavaLacksThem() {
+		boolean available = Runtime.version().feature() >= 21;
+		application(false).withPropertyValues("workhorse.worker.virtual-threads=true").run((context) -> {
+			UUID id = context.getBean(Queue.class).enqueue("thread", null);
+			assertThat(TestJobStore.awaitFinished(context, id).result())
+				.isEqualTo((available) ? "\"VirtualThread\"" : "\"Thread\"");
+			assertThat(context.getBean(PropertyWarnings.class).messages())
+				.filteredOn((message) -> message.contains("Virtual threads need Java 21"))
+				.hasSize((available) ? 0 : 1);
+		});
 	}
 
 	@Test
@@ -162,6 +199,18 @@ class VirtualThreadsIntegrationTests {
 		private final CompletableFuture<Void> readEnded = new CompletableFuture<>();
 
 		private final CountDownLatch absent = new CountDownLatch(SLOTS);
+
+		private final AtomicInteger computing = new AtomicInteger();
+
+		private volatile boolean computed;
+
+		@JobHandler("compute")
+		void compute() {
+			this.computing.incrementAndGet();
+			while (!this.computed) {
+				Thread.onSpinWait();
+			}
+		}
 
 		@JobHandler("read")
 		int read() throws IOException {

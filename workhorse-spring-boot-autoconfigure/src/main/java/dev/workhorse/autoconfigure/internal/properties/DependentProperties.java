@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
- * Finds properties that have no effect because of another property.
+ * Finds properties that have no effect because of another property or the Java version.
  */
 final class DependentProperties {
 
@@ -37,7 +37,14 @@ final class DependentProperties {
 		warnIfRolesIgnored(KnownProperties.ENDPOINT.append("roles"), KnownProperties.ENDPOINT.append("show-values"));
 		warnIfPerStoreIgnored(KnownProperties.ROOT.append("metrics.per-store"),
 				KnownProperties.ROOT.append("metrics.interval"));
+		warnIfVirtualThreadsAreMissing(KnownProperties.ROOT.append("worker.virtual-threads"));
 		return this.warnings;
+	}
+
+	private void warnIfVirtualThreadsAreMissing(ConfigurationPropertyName virtualThreads) {
+		if (Runtime.version().feature() < 21 && isSetTo(virtualThreads, Boolean.class, Boolean::booleanValue)) {
+			warn(virtualThreads, "Virtual threads need Java 21 or later.");
+		}
 	}
 
 	private void warnIfPeriodLacksLimit(ConfigurationPropertyName period, ConfigurationPropertyName limit) {

@@ -342,7 +342,7 @@ class WorkerConnectionsIntegrationTests {
 
 	static WorkhorseProperties.Worker worker(boolean enabled, int connections) {
 		return new WorkhorseProperties.Worker(enabled, null, Map.of(), Duration.ofSeconds(30), Duration.ofSeconds(1),
-				Duration.ofSeconds(30), connections, Duration.ofDays(7), null);
+				Duration.ofSeconds(30), connections, Duration.ofDays(7), null, null);
 	}
 
 	@Configuration(proxyBeanMethods = false)
