@@ -37,6 +37,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
  * The warning of an oversized index, and the recurring job that it leads to.
@@ -95,9 +96,9 @@ class IndexRebuildDocsIntegrationTests {
 			throws Exception {
 		try (Connection other = this.database.newConnection(); Statement statement = other.createStatement()) {
 			statement.execute("begin; lock workhorse.job in %s mode".formatted(lock));
-			IndexRebuild recipe = new IndexRebuild(this.database.jdbcUrl(), this.database.username(),
-					this.database.password());
-			CompletableFuture<Void> first = CompletableFuture.runAsync(recipe::rebuild);
+			IndexRebuild recipe = new IndexRebuild(this.database.dataSource(), "", "");
+			CompletableFuture<Void> first = CompletableFuture
+				.runAsync(() -> assertThatNoException().isThrownBy(recipe::rebuild));
 			Polling.await("the copy").until(this::invalidIndexes, List.of(leftover)::equals);
 			TestJobStore.application(this.database).withBean(Mails.class).run((context) -> {
 				UUID mail = context.getBean(Queue.class).enqueue("mail", "ada", EnqueueOptions.defaults().tags("a"));

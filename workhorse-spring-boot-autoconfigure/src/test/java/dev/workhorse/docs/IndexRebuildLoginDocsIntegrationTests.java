@@ -16,8 +16,10 @@ import java.util.regex.Pattern;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.production.ReplicaConfiguration;
 import dev.workhorse.runtime.SchemaSql;
 import dev.workhorse.testsupport.DatabaseClock;
 import dev.workhorse.testsupport.Kind;
@@ -34,7 +36,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
 import org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -116,6 +121,39 @@ class IndexRebuildLoginDocsIntegrationTests {
 			.run(this::assertThatJobReplacesBothIndexes);
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void applicationWithAReplicaRebuildsOnThePrimary(boolean flyway) {
+		ApplicationContextRunner routing = withoutDataSourceProperties()
+			.withUserConfiguration(ReplicaConfiguration.class)
+			.withPropertyValues("app.replica.connection-init-sql=set default_transaction_read_only = on");
+		for (String pool : List.of("app.primary.", "app.replica.")) {
+			routing = routing.withPropertyValues(pool + "jdbc-url=" + this.url, pool + "minimum-idle=0",
+					pool + "username=" + ((flyway) ? this.user : this.owner),
+					pool + "password=" + ((flyway) ? "app" : "owner"));
+		}
+		if (flyway) {
+			routing = routing.withPropertyValues("spring.flyway.user=" + this.owner, "spring.flyway.password=owner");
+		}
+		routing.run(this::assertThatJobReplacesBothIndexes);
+	}
+
+	@Test
+	void applicationWithAServiceConnectionRebuilds() {
+		withoutDataSourceProperties()
+			.withBean(JdbcConnectionDetails.class, () -> new ServiceConnection(this.url, this.owner))
+			.run(this::assertThatJobReplacesBothIndexes);
+	}
+
+	// Without the placeholder configurer, a missing property would not fail the start.
+	private static ApplicationContextRunner withoutDataSourceProperties() {
+		return new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(PropertyPlaceholderAutoConfiguration.class,
+					DataSourceAutoConfiguration.class, WorkhorseAutoConfiguration.class))
+			.withPropertyValues("workhorse.schema.mode=validate")
+			.withBean(IndexRebuild.class);
+	}
+
 	@Test
 	void loginInTheUrlOverridesTheOwners() {
 		this.restricted.withBean(IndexRebuild.class)
@@ -166,6 +204,25 @@ class IndexRebuildLoginDocsIntegrationTests {
 				Long.class);
 	}
 
+	record ServiceConnection(String url, String user) implements JdbcConnectionDetails {
+
+		@Override
+		public String getJdbcUrl() {
+			return this.url;
+		}
+
+		@Override
+		public String getUsername() {
+			return this.user;
+		}
+
+		@Override
+		public String getPassword() {
+			return "owner";
+		}
+
+	}
+
 	static class TransactionalRebuild {
 
 		private final IndexRebuild recipe;
@@ -175,7 +232,7 @@ class IndexRebuildLoginDocsIntegrationTests {
 		}
 
 		@JobHandler(value = "mistake", transactional = true, maxAttempts = 1)
-		void rebuild() {
+		void rebuild() throws SQLException {
 			this.recipe.rebuild();
 		}
 

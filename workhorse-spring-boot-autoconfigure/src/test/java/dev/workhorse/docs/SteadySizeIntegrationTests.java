@@ -42,6 +42,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowCallbackHandler;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
  * Runs rounds of mixed work with ever new ids, keys, tags and customers. With retention,
@@ -182,7 +183,7 @@ class SteadySizeIntegrationTests {
 			new Maintenance(this.database.dataSource(), "workhorse", RetentionSettings.DEFAULTS).run();
 		}
 		this.jdbc.execute("vacuum " + String.join(", ", this.tables));
-		new IndexRebuild(this.database.jdbcUrl(), this.database.username(), this.database.password()).rebuild();
+		assertThatNoException().isThrownBy(new IndexRebuild(this.database.dataSource(), "", "")::rebuild);
 	}
 
 	private Map<String, Long> rows() {

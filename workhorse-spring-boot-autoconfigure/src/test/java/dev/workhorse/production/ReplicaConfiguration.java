@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 
 @Configuration(proxyBeanMethods = false)
-class ReplicaConfiguration {
+public class ReplicaConfiguration {
 
 	// tag::beans[]
 	@Bean(defaultCandidate = false)
