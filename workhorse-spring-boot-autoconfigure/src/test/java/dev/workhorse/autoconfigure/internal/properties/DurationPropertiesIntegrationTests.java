@@ -15,7 +15,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.AbstractBindHandler;
+import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -101,6 +104,23 @@ class DurationPropertiesIntegrationTests {
 				.hasMessageContaining("not a valid duration"));
 		this.application.withPropertyValues("workhorse.worker.connections=1h30m")
 			.run((context) -> assertThat(context).getFailure().rootCause().isInstanceOf(NumberFormatException.class));
+	}
+
+	@Test
+	void applicationsBindHandlerSuppliesItsDefaults() {
+		ShopProperties defaults = new ShopProperties(Duration.ofMinutes(7));
+		ConfigurationPropertiesBindHandlerAdvisor advisor = (parent) -> new AbstractBindHandler(parent) {
+
+			@Override
+			public Object onCreate(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
+					Object result) {
+				return (result instanceof ShopProperties) ? defaults : result;
+			}
+
+		};
+		this.application.withUserConfiguration(Shop.class)
+			.withBean(ConfigurationPropertiesBindHandlerAdvisor.class, () -> advisor)
+			.run((context) -> assertThat(context.getBean(ShopProperties.class)).isEqualTo(defaults));
 	}
 
 	@ConfigurationProperties("shop")
