@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import javax.sql.DataSource;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.autoconfigure.WorkhorseDataSource;
@@ -39,6 +40,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
@@ -117,12 +119,61 @@ class UnjoinedTransactionIntegrationTests {
 	}
 
 	@Test
-	void lazyDataSourceConnectsOnceAtTheEndAndMayFail(CapturedOutput output) {
-		AtomicInteger tries = new AtomicInteger();
+	void lazyPoolIsJudgedByItsUrlWithoutAConnection(CapturedOutput output) {
+		this.application.run((context) -> {
+			for (String other : List.of("jdbc:postgresql://localhost:1/reports", "jdbc:h2:mem:reports")) {
+				AtomicInteger tries = new AtomicInteger();
+				enqueueInUnusedTransaction(context, new DriverManagerDataSource(other) {
+
+					@Override
+					public Connection getConnection() throws SQLException {
+						throw new SQLException("Refused try " + tries.incrementAndGet());
+					}
+
+				});
+				assertThat(tries).hasValue(0);
+			}
+			assertThat(output).doesNotContain(WARNING);
+			try (HikariDataSource pool = new HikariDataSource()) {
+				pool.setJdbcUrl(this.database.jdbcUrl());
+				enqueueInUnusedTransaction(context, pool);
+				assertThat(pool.isRunning()).isFalse();
+			}
+			assertThat(output).containsOnlyOnce(WARNING);
+		});
+	}
+
+	@Test
+	void lazyPoolOfAWrappingDriverIsJudgedByItsConnection(CapturedOutput output) {
+		DataSource target = this.database.dataSource();
+		this.application.run((context) -> enqueueInUnusedTransaction(context,
+				new DriverManagerDataSource("jdbc:tc:postgresql:17:///") {
+
+					@Override
+					public Connection getConnection() throws SQLException {
+						return target.getConnection();
+					}
+
+				}));
+		assertThat(output).containsOnlyOnce(WARNING);
+	}
+
+	private static void enqueueInUnusedTransaction(ApplicationContext context, DataSource target) {
+		transactionOn(lazy(target)).executeWithoutResult((status) -> enqueue(context));
+	}
+
+	private static DataSource lazy(DataSource target) {
 		LazyConnectionDataSourceProxy lazy = new LazyConnectionDataSourceProxy();
 		lazy.setDefaultAutoCommit(true);
 		lazy.setDefaultTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-		lazy.setTargetDataSource(new DelegatingDataSource() {
+		lazy.setTargetDataSource(target);
+		return lazy;
+	}
+
+	@Test
+	void lazyDataSourceWithoutAUrlConnectsOnceAtTheEndAndMayFail(CapturedOutput output) {
+		AtomicInteger tries = new AtomicInteger();
+		DataSource lazy = lazy(new DelegatingDataSource() {
 
 			@Override
 			public Connection getConnection() throws SQLException {

@@ -38,7 +38,7 @@ public final class UnjoinedTransactions {
 
 	private final SetupWarnings warnings = SetupWarnings.shared();
 
-	/** Each is checked once, because a lazy one may have to connect for that. */
+	/** Each is checked once, because a lazy, routing one has to connect for that. */
 	private final Set<Object> checkedDataSources = Collections
 		.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
@@ -82,16 +82,18 @@ public final class UnjoinedTransactions {
 		Set<String> names = this.guard.storeDatabaseNames();
 		// Keep each DataSource's one check until the job database is identified.
 		if (!names.isEmpty() && this.checkedDataSources.add(dataSource)
-				&& databaseName(holder).filter(names::contains).isPresent()) {
+				&& databaseName(dataSource, holder).filter(names::contains).isPresent()) {
 			warn(OTHER_DATA_SOURCE);
 		}
 	}
 
 	// The host does not count, because one server can have many addresses. Sends no
 	// statement, because the connection may lead to any kind of database.
-	private static Optional<String> databaseName(ConnectionHolder holder) {
+	private static Optional<String> databaseName(Object dataSource, ConnectionHolder holder) {
 		try {
-			return DatabaseId.nameInUrl(new BoundConnection(holder).use((other) -> other.getMetaData().getURL()));
+			String url = LazyDataSources.configuredUrl(dataSource)
+				.orElseGet(() -> new BoundConnection(holder).use((other) -> other.getMetaData().getURL()));
+			return DatabaseId.nameInUrl(url);
 		}
 		catch (RuntimeException ex) {
 			logger.debug("Could not read the URL of a transaction's connection", ex);
