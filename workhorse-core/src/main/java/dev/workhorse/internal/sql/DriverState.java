@@ -46,7 +46,14 @@ public final class DriverState {
 
 	private static @Nullable String reportedParameter(Connection connection, String name) throws SQLException {
 		if (connection.isWrapperFor(PGConnection.class)) {
-			return connection.unwrap(PGConnection.class).getParameterStatus(name);
+			try {
+				return connection.unwrap(PGConnection.class).getParameterStatus(name);
+			}
+			catch (RuntimeException ex) {
+				// Zonky's test database returns a proxy that cannot pass this final
+				// method on.
+				return null;
+			}
 		}
 		return (callGetterByReflection(connection, "getParameterStatuses") instanceof Map<?, ?> parameters)
 				? (String) parameters.get(name) : null;

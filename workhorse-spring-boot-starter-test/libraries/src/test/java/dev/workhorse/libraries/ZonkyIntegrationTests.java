@@ -1,0 +1,101 @@
+package dev.workhorse.libraries;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import dev.workhorse.ConcurrencyKey;
+import dev.workhorse.Queue;
+import dev.workhorse.conductor.Conductor;
+import dev.workhorse.handler.JobHandler;
+import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.recurring.Recurring;
+import dev.workhorse.recurring.RecurringJobs;
+import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.Polling;
+import io.zonky.test.db.AutoConfigureEmbeddedDatabase;
+import io.zonky.test.db.AutoConfigureEmbeddedDatabase.DatabaseProvider;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.test.annotation.DirtiesContext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Zonky's test database records the statements of the start, and fails on {@code null} in
+ * an array and on JDBC's savepoints.
+ */
+@Tag(Kind.COMPATIBILITY)
+@SpringBootTest
+@DirtiesContext
+@AutoConfigureEmbeddedDatabase(provider = DatabaseProvider.EMBEDDED)
+class ZonkyIntegrationTests {
+
+	@Autowired
+	private Shop shop;
+
+	@Test
+	void subscriberRuns(@Autowired Conductor conductor) {
+		conductor.emit("ordered", 1);
+		Polling.await("the subscriber").until(() -> this.shop.calls.contains("ship"));
+	}
+
+	@Test
+	void scheduleRuns() {
+		Polling.await("the schedule").until(() -> this.shop.calls.contains("tick"));
+	}
+
+	@Test
+	void applicationRunsAJobAndStoresSchedulesWhileItStarts(@Autowired JdbcTemplate jdbc) {
+		assertThat(this.shop.calls).contains("seed");
+		assertThat(jdbc.queryForList("select concurrency_key from workhorse.recurring_job where type = 'seed'",
+				String.class))
+			.containsExactlyInAnyOrder("NULL", "a \"b\", {c} \\ d");
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Shop {
+
+		private final List<String> calls = new CopyOnWriteArrayList<>();
+
+		@Bean
+		ApplicationRunner seeding(Queue queue, RecurringJobs schedules) {
+			return (arguments) -> {
+				queue.enqueue("seed", new Seed("ada"));
+				schedules.put("word", "seed", new Seed("NULL"), Recurrence.every(Duration.ofDays(1)));
+				schedules.put("signs", "seed", new Seed("a \"b\", {c} \\ d"), Recurrence.every(Duration.ofDays(1)));
+				Polling.await("the first job").until(() -> this.calls.contains("seed"));
+			};
+		}
+
+		@JobHandler("seed")
+		void seed(Seed seed) {
+			this.calls.add("seed");
+		}
+
+		@JobHandler(value = "ship", event = "ordered")
+		void ship() {
+			this.calls.add("ship");
+		}
+
+		@JobHandler("tick")
+		@Recurring(every = "1s")
+		void tick() {
+			this.calls.add("tick");
+		}
+
+	}
+
+	record Seed(@ConcurrencyKey String customer) {
+	}
+
+}
