@@ -1,10 +1,13 @@
 package dev.workhorse.libraries;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.workhorse.ConcurrencyKey;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.EnqueueRequest;
 import dev.workhorse.Queue;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.handler.JobHandler;
@@ -22,8 +25,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.annotation.DirtiesContext;
 
@@ -61,6 +66,12 @@ class ZonkyIntegrationTests {
 			.containsExactlyInAnyOrder("NULL", "a \"b\", {c} \\ d");
 	}
 
+	@Test
+	void runnerEnqueuesABatch(@Autowired JdbcTemplate jdbc) {
+		assertThat(jdbc.queryForObject("select count(*) from workhorse.job where type = 'batch'", Integer.class))
+			.isEqualTo(2);
+	}
+
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	static class Shop {
@@ -68,13 +79,15 @@ class ZonkyIntegrationTests {
 		private final List<String> calls = new CopyOnWriteArrayList<>();
 
 		@Bean
-		ApplicationRunner seeding(Queue queue, RecurringJobs schedules) {
-			return (arguments) -> {
-				queue.enqueue("seed", new Seed("ada"));
-				schedules.put("word", "seed", new Seed("NULL"), Recurrence.every(Duration.ofDays(1)));
-				schedules.put("signs", "seed", new Seed("a \"b\", {c} \\ d"), Recurrence.every(Duration.ofDays(1)));
-				Polling.await("the first job").until(() -> this.calls.contains("seed"));
-			};
+		@DependsOn("workhorseLifecycle")
+		Seeding seeding(Queue queue, RecurringJobs schedules) {
+			return new Seeding(queue, schedules, this.calls);
+		}
+
+		@Bean
+		ApplicationRunner batch(Queue queue) {
+			return (arguments) -> queue
+				.enqueueAll(Collections.nCopies(2, new EnqueueRequest("batch", null, EnqueueOptions.defaults())));
 		}
 
 		@JobHandler("seed")
@@ -91,6 +104,30 @@ class ZonkyIntegrationTests {
 		@Recurring(every = "1s")
 		void tick() {
 			this.calls.add("tick");
+		}
+
+	}
+
+	/**
+	 * Starts after the worker, while Zonky still records. A runner would come too late.
+	 */
+	record Seeding(Queue queue, RecurringJobs schedules, List<String> calls) implements SmartLifecycle {
+
+		@Override
+		public void start() {
+			this.queue.enqueue("seed", new Seed("ada"));
+			this.schedules.put("word", "seed", new Seed("NULL"), Recurrence.every(Duration.ofDays(1)));
+			this.schedules.put("signs", "seed", new Seed("a \"b\", {c} \\ d"), Recurrence.every(Duration.ofDays(1)));
+			Polling.await("the first job").until(() -> this.calls.contains("seed"));
+		}
+
+		@Override
+		public void stop() {
+		}
+
+		@Override
+		public boolean isRunning() {
+			return false;
 		}
 
 	}

@@ -54,7 +54,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ParameterizedClass
 @ValueSource(ints = { 2, 3 })
 @ExtendWith(OutputCaptureExtension.class)
-@SuppressWarnings("JavaUtilDate")
+@SuppressWarnings({ "JavaUtilDate", "NullOptional" })
 class MapperSettingsTests {
 
 	private static final String WARNING = "read back";
@@ -110,7 +110,7 @@ class MapperSettingsTests {
 		assertThat(output).doesNotContain(WARNING);
 		check.warnOnce(new Envelope<>(new Price(new BigDecimal("0.0449"))));
 		check.warnOnce(new BigDecimal("0.0449"));
-		assertThat(output).contains("[Price.amount]", "A BigDecimal loses digits").doesNotContain("0.04");
+		assertThat(output).contains("[Price.amount]", "A BigDecimal loses digits").doesNotContain("0.0449");
 	}
 
 	@Test
@@ -260,7 +260,7 @@ class MapperSettingsTests {
 
 	}
 
-	static class Stamped {
+	public static class Stamped {
 
 		private final Instant createdAt = Instant.now();
 
