@@ -4,10 +4,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -17,6 +19,7 @@ import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.ResultSetExtractor;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
@@ -37,7 +40,7 @@ final class TextMatcher {
 	private static final int MAX_ANCESTOR_LEVELS = 32;
 
 	/** The number of jobs whose ancestors are in memory at once. */
-	private static final int JOBS_PER_SLICE = 1_000;
+	static final int JOBS_PER_SLICE = 1_000;
 
 	private final CallerTransaction transaction;
 
@@ -45,7 +48,15 @@ final class TextMatcher {
 
 	private final boolean searchesPayloads;
 
-	/** The jobs that were read, with the field in which each matches. */
+	/** The jobs that were read, whether or not the search has got to them. */
+	private final Map<UUID, ReadJob> readJobsById = new HashMap<>();
+
+	private final Set<UUID> jobsWithoutAncestor = new HashSet<>();
+
+	/**
+	 * The jobs that count towards the limit on the bytes read, with the field in which
+	 * each matches.
+	 */
 	private final Map<UUID, Optional<String>> matchingFieldByJobId = new HashMap<>();
 
 	private long bytesRead;
@@ -57,13 +68,34 @@ final class TextMatcher {
 	}
 
 	/**
+	 * Take a row of {@code scan-texts.sql}, so that its job need not be looked up.
+	 */
+	void remember(UUID id, ResultSet row) throws SQLException {
+		if (!row.getBoolean("has_ancestor")) {
+			this.jobsWithoutAncestor.add(id);
+		}
+		if (!this.searchesPayloads || row.getBoolean("has_payload")) {
+			long bytes = row.getLong("other_bytes") + row.getLong("payload_bytes");
+			this.readJobsById.put(id, new ReadJob(this.matcher.findMatchingField(id, row), bytes));
+		}
+	}
+
+	boolean searchesPayloads() {
+		return this.searchesPayloads;
+	}
+
+	boolean hasReachedByteLimit() {
+		return this.bytesRead >= HeapShare.MAX_STATEMENT_BYTES;
+	}
+
+	/**
 	 * Search the given jobs in their order. It stops early once the limit on the bytes
 	 * read is reached, but always examines at least one job.
 	 */
 	Matches match(List<UUID> ids) {
 		Map<UUID, String> matches = new LinkedHashMap<>();
 		int examined = 0;
-		while (examined < ids.size() && this.bytesRead < HeapShare.MAX_STATEMENT_BYTES) {
+		while (examined < ids.size() && !hasReachedByteLimit()) {
 			List<UUID> slice = ids.subList(examined, Math.min(examined + JOBS_PER_SLICE, ids.size()));
 			Map<UUID, AncestorLink> links = findAncestorLinks(slice);
 			Set<UUID> wanted = new LinkedHashSet<>();
@@ -97,7 +129,11 @@ final class TextMatcher {
 	}
 
 	private Map<UUID, AncestorLink> findAncestorLinks(List<UUID> ids) {
-		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(ids)).addValue("max_levels",
+		List<UUID> unknown = ids.stream().filter((id) -> !this.jobsWithoutAncestor.contains(id)).toList();
+		if (unknown.isEmpty()) {
+			return Map.of();
+		}
+		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(unknown)).addValue("max_levels",
 				MAX_ANCESTOR_LEVELS);
 		Map<UUID, AncestorLink> links = new HashMap<>();
 		this.transaction.query(FIND_ANCESTORS, values, AncestorLink::read)
@@ -119,19 +155,35 @@ final class TextMatcher {
 		return this.matchingFieldByJobId.keySet().containsAll(jobAndAncestors(id, links));
 	}
 
-	// Reads as many of the unread jobs as one statement may return.
+	// Takes as many of the missing jobs as one statement may return. Those that a scan
+	// has
+	// read count too, so that a search stops at the same job however it reads them.
 	private void loadAndMatchJobs(Set<UUID> wanted) {
 		List<UUID> ids = wanted.stream().filter((id) -> !this.matchingFieldByJobId.containsKey(id)).toList();
-		this.bytesRead += this.transaction
-			.execute((session) -> readJobs(session.jdbc(), ids, this.searchesPayloads, (rows) -> {
-				long total = 0;
-				while (rows.next()) {
-					UUID id = ids.get(rows.getInt("row_no") - 1);
-					this.matchingFieldByJobId.put(id, Optional.ofNullable(this.matcher.findMatchingField(id, rows)));
-					total = Math.max(total, rows.getLong("total_bytes"));
-				}
-				return total;
-			}));
+		lookUp(ids.stream().filter((id) -> !this.readJobsById.containsKey(id)).toList());
+		long bytes = 0;
+		for (int i = 0; i < ids.size() && bytes < HeapShare.MAX_STATEMENT_BYTES; i++) {
+			ReadJob job = Objects.requireNonNull(this.readJobsById.get(ids.get(i)));
+			this.matchingFieldByJobId.put(ids.get(i), Optional.ofNullable(job.matchingField()));
+			bytes += job.bytes();
+		}
+		this.bytesRead += bytes;
+	}
+
+	private void lookUp(List<UUID> ids) {
+		if (ids.isEmpty()) {
+			return;
+		}
+		this.transaction.execute((session) -> readJobs(session.jdbc(), ids, this.searchesPayloads, (rows) -> {
+			long total = 0;
+			while (rows.next()) {
+				UUID id = ids.get(rows.getInt("row_no") - 1);
+				long bytes = rows.getLong("total_bytes") - total;
+				this.readJobsById.put(id, new ReadJob(this.matcher.findMatchingField(id, rows), bytes));
+				total += bytes;
+			}
+			return total;
+		}));
 	}
 
 	/**
@@ -167,6 +219,9 @@ final class TextMatcher {
 	 * @param examined how many of the given jobs were compared
 	 */
 	record Matches(Map<UUID, String> jobs, int examined) {
+	}
+
+	private record ReadJob(@Nullable String matchingField, long bytes) {
 	}
 
 	private record AncestorLink(UUID id, UUID ancestorId, boolean isChild) {

@@ -3,24 +3,22 @@
 -- parameter, because it may be a key and PostgreSQL can log parameters.
 -- Locks: none.
 -- Indexes: job_pk.
-with recursive searched (row_no, total_bytes, type, queue, tags, concurrency_key, key_scope, key_hash, key_length,
-    event_id, payload) as (
+with recursive searched as (
+  -- This first row only names the columns.
   select
-    0, cast(0 as bigint), cast(null as text), cast(null as text), cast(null as text[]), cast(null as text),
-    cast(null as text), cast(null as bytea), cast(null as integer), cast(null as text), cast(null as text)
+    0 as row_no, cast(0 as bigint) as total_bytes, cast(null as text) as payload,
+    \ir searched-columns.part.sql
+  from (select 1) as start
+  left join workhorse.job on false
   union all
   select
-    searched.row_no + 1,
-    -- 100 bytes for the columns of fixed size
-    searched.total_bytes + 100 + coalesce(octet_length(job.payload), 0)
-      + octet_length(concat(job.type, job.queue, job.tags, job.concurrency_key, job.key_scope)),
+    searched.row_no + 1, searched.total_bytes + coalesce(job.other_bytes, 0) + coalesce(octet_length(job.payload), 0),
     job.*
   from searched
   left join lateral (
     select
-      cast(job.type as text), cast(job.queue as text), cast(job.tags as text[]), cast(job.concurrency_key as text),
-      cast(job.key_scope as text), job.key_hash, cast(job.key_length as integer), job.event ->> 'id' as event_id,
-      case when :with_payloads then cast(job.payload as text) end as payload
+      case when :with_payloads then cast(job.payload as text) end as payload,
+      \ir searched-columns.part.sql
     from workhorse.job
     where job.id = (cast(:ids as uuid[]))[searched.row_no + 1]
     limit 1
