@@ -12,6 +12,7 @@ import { refreshes } from './refresh.js';
  * @property {Hit[]} items
  * @property {number} scanned
  * @property {'searching' | 'stopped' | 'done'} status
+ * @property {boolean} [slow] Whether the user has had to wait for it.
  * @property {string} [next]
  * @property {boolean} [payloadsSearched]
  * @property {string} [error]
@@ -24,6 +25,12 @@ const MAX_ROWS = 200;
 
 /** A search that takes no more milliseconds is repeated with every update of the page. */
 const QUICK = 500;
+
+/** After so many milliseconds, a search is slow. */
+const SLOW = 1000;
+
+/** After so many milliseconds, a search for a text stops if it has a hit. */
+const PATIENCE = 10000;
 
 /** A search that scans more jobs is not repeated with every update of the page. */
 export const MAX_LIVE_SCAN = 30000;
@@ -60,6 +67,14 @@ export async function findById(text) {
   const { items } = await get('search', { from, until }, asHeader(text));
   return items.find((/** @type {{ id: string }} */ { id }) => id === text.toLowerCase());
 }
+
+/**
+ * Finds jobs at once, however old they are, if the text is their key. It can miss a job whose key has a rare scope.
+ * @param {string} text
+ * @param {number} size
+ * @returns {Promise<Hit[]>}
+ */
+export const findByKey = async (text, size) => (await get('search', { 'page.byKey': true, size }, asHeader(text))).items;
 
 /**
  * Reads a few jobs, and where they have the text.
@@ -133,9 +148,10 @@ async function step(filter, before) {
 /**
  * @param {Criteria} criteria
  * @param {unknown} update Changes with every update of the page. While there is none, the rows stay as they are.
+ * @param {boolean} named Whether the page has named a job by the text, which counts as a hit.
  * @returns {{ search: Search, stop: () => void, resume: () => void }}
  */
-export function useSearch(criteria, update) {
+export function useSearch(criteria, update, named) {
   const key = JSON.stringify(criteria);
   const [shown, setShown] = useState({});
   const search = shown.key === key ? shown.search : START;
@@ -144,6 +160,15 @@ export function useSearch(criteria, update) {
   const restUntil = useRef(0);
   const live = useRef(true);
   live.current = Boolean(update);
+  const hasNamed = useRef(false);
+  hasNamed.current = named;
+
+  /**
+   * Whoever continues a search has seen its earlier hits, so only a new one counts.
+   * @param {Search} from
+   * @param {Search} state
+   */
+  const hasNewHit = (from, state) => countJobs(state.items) > countJobs(from.items) || (from === START && hasNamed.current);
 
   /**
    * @param {Search} from
@@ -157,6 +182,9 @@ export function useSearch(criteria, update) {
       if (current.current !== request) {
         return;
       }
+      const took = Date.now() - began;
+      const stops = criteria.q && !quiet && state.status === 'searching' && took >= PATIENCE && hasNewHit(from, state);
+      state = { ...state, status: stops ? 'stopped' : state.status, slow: from.slow || took >= SLOW };
       const replaces = state.status !== 'searching' || state.scanned > MAX_LIVE_SCAN;
       if (!quiet || (replaces && live.current)) {
         setSearch(state);
