@@ -37,7 +37,8 @@ public final class Benchmarks {
 	}
 
 	static void run(Arguments arguments) throws Exception {
-		if (arguments.against() != null && !arguments.only().equals(List.of(WatchingWorkload.NAME))) {
+		if (arguments.against() != null && !arguments.only().equals(List.of(WatchingWorkload.NAME))
+				&& !arguments.only().equals(List.of(ViewsWorkload.NAME))) {
 			VersionComparison.run(arguments.against(), arguments);
 			return;
 		}

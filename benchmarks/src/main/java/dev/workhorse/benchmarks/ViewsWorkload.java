@@ -1,77 +1,108 @@
 package dev.workhorse.benchmarks;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 
+import dev.workhorse.EnqueueKey;
+import dev.workhorse.internal.key.KeyHasher;
+import dev.workhorse.internal.key.KeySecret;
+import dev.workhorse.internal.key.KeySpace;
+import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.Jobs;
-import dev.workhorse.operations.SearchStep;
 import dev.workhorse.runtime.Workhorse;
 
 import org.springframework.core.io.ClassPathResource;
 
 /**
- * How long the views of the page take with a million jobs.
+ * How long the views of the page take with a million jobs, and what a search costs.
  */
 final class ViewsWorkload implements Workload {
 
-	private static final int PAGE = 50;
+	static final String NAME = "views";
+
+	private static final List<String> PARTS = List.of("page", "search");
 
 	@Override
 	public String name() {
-		return "views";
+		return NAME;
 	}
 
 	@Override
 	public Section run(BenchmarkDatabase database, Arguments arguments) throws Exception {
+		arguments.cases().check(PARTS);
+		List<String> parts = arguments.cases().of(PARTS);
 		int count = arguments.jobs(1_000_000);
 		database.truncate();
 		database.jdbc()
 			.update(new ClassPathResource("fill-views.sql", getClass()).getContentAsString(StandardCharsets.UTF_8),
 					count);
+		giveTheOldestJobAKey(database);
 		database.settle();
 		Workhorse workhorse = Workhorse.builder(database.pool(10)).build();
-		Jobs jobs = workhorse.jobs();
 		PageViews page = new PageViews(workhorse, database.jdbc());
-		StringBuilder report = new StringBuilder(
+		List<String> tables = new ArrayList<>();
+		if (parts.contains("page")) {
+			tables.add(views(page, count, arguments.rounds()));
+			tables.add(bulkAction(workhorse.jobs()));
+		}
+		if (parts.contains("search")) {
+			tables.add(keyLookup(page, database, arguments));
+			tables.add(new TextSearches(database, arguments).measure(count));
+		}
+		database.truncate();
+		database.jdbc().execute("truncate workhorse.job_wait, workhorse.worker, workhorse.type_history");
+		return new Section(String.join("\n", tables), null);
+	}
+
+	private static void giveTheOldestJobAKey(BenchmarkDatabase database) {
+		KeyHasher hasher = new KeyHasher(
+				new KeySecret(new CallerTransaction(database.dataSource(), "workhorse"), null));
+		EnqueueKey key = new EnqueueKey("orders", PageViews.OLDEST_KEY);
+		database.jdbc()
+			.update("""
+					update workhorse.job
+					set key_hash = ?, key_mode = 'idempotency', key_scope = ?, key_preview = ?, key_length = ?,
+					  key_expires_at = created_at + interval '9 days'
+					where id = (select id from workhorse.job order by id limit 1)""",
+					hasher.digest(KeySpace.ENQUEUE, key).bytes(), key.scope(), key.preview(), key.length());
+	}
+
+	private static String views(PageViews page, int count, int rounds) {
+		StringBuilder table = new StringBuilder(
 				"| view of %s jobs | ms until shown | ms until its counts are shown, too |\n|---|---|---|\n"
 					.formatted(Figures.number(count)));
-		page.requests().forEach((name, requests) -> report.append(row(name, page, requests, arguments.rounds())));
-		report.append("\n| whole task | ms |\n|---|---|\n");
-		report.append(task("search all payloads", millis(() -> searchAll(jobs))));
+		page.requests().forEach((name, requests) -> table.append(row(name, page, requests, rounds)));
+		return table.toString();
+	}
+
+	private static String bulkAction(Jobs jobs) {
 		long start = System.nanoTime();
 		BulkProgress counted = jobs.prepareBulk(BulkAction.cancel(),
 				JobSearch.of(JobFilter.all().ofType("newsletter")));
-		report.append(
-				task("count " + Figures.number((double) counted.total()) + " jobs", (System.nanoTime() - start) / 1e6));
-		report.append(task("cancel a tenth of them", millis(() -> cancelATenth(jobs, counted))));
-		database.truncate();
-		database.jdbc().execute("truncate workhorse.job_wait, workhorse.worker, workhorse.type_history");
-		return new Section(report.toString(), null);
+		return "| whole task | ms |\n|---|---|\n"
+				+ task("count " + Figures.number((double) counted.total()) + " jobs", (System.nanoTime() - start) / 1e6)
+				+ task("cancel a tenth of them", millis(() -> cancelATenth(jobs, counted)));
+	}
+
+	private static String keyLookup(PageViews page, BenchmarkDatabase database, Arguments arguments) {
+		Statements.reset(database.jdbc());
+		page.nameOldestJobByItsKey();
+		Statements statements = Statements.read(database.jdbc());
+		statements.print("The lookup of a key", 1, arguments.statements());
+		return "| lookup | blocks | ms |\n|---|--:|--:|\n| the oldest job, by its held key | %s | %s |\n".formatted(
+				Figures.number((double) statements.blocks()), time(page::nameOldestJobByItsKey, arguments.rounds()));
 	}
 
 	private static void cancelATenth(Jobs jobs, BulkProgress counted) {
 		BulkProgress progress = counted;
 		while (!progress.isDone() && progress.applied() < counted.total() / 10) {
 			progress = jobs.proceedBulk(counted.id(), new Audit("benchmark", "wrong jobs"));
-		}
-	}
-
-	private static void searchAll(Jobs jobs) {
-		int found = 0;
-		String after = null;
-		do {
-			SearchStep step = jobs.search(JobSearch.all().matching("A2Z").inPayloads(), after, PAGE);
-			found += step.hits().size();
-			after = step.next();
-		}
-		while (after != null);
-		if (found != 1) {
-			throw new IllegalStateException("Expected to find one job, but found " + found);
 		}
 	}
 

@@ -106,6 +106,12 @@ class BenchmarksIntegrationTests {
 	}
 
 	@Test
+	void findsAJobByItsKeyAndByItsText(CapturedOutput output) throws Exception {
+		Benchmarks.run(Arguments.parse("--only", "views", "--case", "search", "--rounds", "1", "--scale", "0.002"));
+		assertThat(output).contains("| the oldest job, by its held key |", "| 200 children |", "| 100 jobs of 5 kB |");
+	}
+
+	@Test
 	void viewsOfThePageCanBeLoaded() throws Exception {
 		try (BenchmarkDatabase database = new BenchmarkDatabase(Distance.NONE)) {
 			PageViews page = new PageViews(Workhorse.builder(database.pool(2)).build(), database.jdbc());
