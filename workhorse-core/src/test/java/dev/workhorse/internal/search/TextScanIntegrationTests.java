@@ -109,8 +109,8 @@ class TextScanIntegrationTests {
 
 	private static String payload(Random random, int job) {
 		String filler = "0";
-		if (job <= JOBS_AMONG_LARGE_ONES && job % 15 == 0) {
-			filler = '"' + "x".repeat(HeapShare.MAX_STATEMENT_BYTES / 12) + '"';
+		if (job <= JOBS_AMONG_LARGE_ONES && job % 4 != 0) {
+			filler = '"' + "x".repeat(HeapShare.MAX_STATEMENT_BYTES / 200) + '"';
 		}
 		else if (job < FIRST_PLAIN_JOB && random.nextInt(20) == 0) {
 			byte[] noise = new byte[random.nextInt(12_000)];
@@ -166,10 +166,11 @@ class TextScanIntegrationTests {
 
 	@Test
 	void criteriaThatOnePassCannotCheckStillApply() {
-		JobSearch anna = JobSearch.all().matching("anna");
+		JobFilter oldest = new JobFilter(null, null, null, null, null, Instant.ofEpochMilli(FIRST_PLAIN_JOB));
+		JobSearch anna = JobSearch.of(oldest).matching("anna");
 		int all = fields(compare(anna, Source.ALL)).size();
-		for (JobSearch narrower : List.of(JobSearch.of(JobFilter.all().in(JobState.FAILED)).matching("anna"),
-				JobSearch.of(JobFilter.all().tagged("anna")).matching("anna"), anna.withConcurrencyKey("anna"))) {
+		for (JobSearch narrower : List.of(JobSearch.of(oldest.in(JobState.FAILED)).matching("anna"),
+				JobSearch.of(oldest.tagged("anna")).matching("anna"), anna.withConcurrencyKey("anna"))) {
 			assertThat(fields(steps((after) -> this.scanner.scan(narrower, Source.ALL, after))).size()).isBetween(1,
 					all - 1);
 		}
