@@ -41,6 +41,7 @@ class ArchitectureTests {
 			Map.entry("operations.shares", "the page shows which types and keys have most of the jobs"),
 			Map.entry("operations.start", "the page starts and copies jobs"),
 			Map.entry("operations.workload", "the page shows what nodes work on, and what an abort would reach"),
+			Map.entry("search", "the page names the job of a key, and the customer of each hit"),
 			Map.entry("setup", "the starter adds set-up warnings, and sets up the worker's connections"),
 			Map.entry("sql", "the worker's pool sets up its sessions within the core's time limits"),
 			Map.entry("transaction", "the endpoint, health and meters use the spare connections"),
