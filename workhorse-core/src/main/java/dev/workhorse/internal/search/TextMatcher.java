@@ -155,9 +155,8 @@ final class TextMatcher {
 		return this.matchingFieldByJobId.keySet().containsAll(jobAndAncestors(id, links));
 	}
 
-	// Takes as many of the missing jobs as one statement may return. Those that a scan
-	// has
-	// read count too, so that a search stops at the same job however it reads them.
+	// Takes as many of the missing jobs as one statement may return. Those that a
+	// scan has read count too, so a search stops at the same job however it reads.
 	private void loadAndMatchJobs(Set<UUID> wanted) {
 		List<UUID> ids = wanted.stream().filter((id) -> !this.matchingFieldByJobId.containsKey(id)).toList();
 		lookUp(ids.stream().filter((id) -> !this.readJobsById.containsKey(id)).toList());

@@ -87,8 +87,7 @@ final class TextScan {
 	}
 
 	// If each job is selected, one more than a slice is enough to tell whether any
-	// follow.
-	// PostgreSQL chooses its plan for this number.
+	// follow. PostgreSQL chooses its plan for this number.
 	private int maxRowsToScan() {
 		int left = JobScanner.MAX_JOBS_PER_SCAN - this.scanned;
 		boolean selectsEach = this.search.filter().type() == null && this.search.filter().queue() == null;
