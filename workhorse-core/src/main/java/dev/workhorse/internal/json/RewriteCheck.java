@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import dev.workhorse.internal.setup.SetupWarning;
 import dev.workhorse.internal.setup.SetupWarnings;
+import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.payload.PayloadCodec;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -19,10 +20,13 @@ import org.slf4j.LoggerFactory;
  */
 final class RewriteCheck {
 
-	static final String MAPPER_ADVICE = "If a setting of your mapper omits, masks or rounds it, declare a PayloadCodec "
-			+ "bean without that setting, such as new Jackson2PayloadCodec(). That changes the JSON, so first let stored "
-			+ "jobs finish and their idempotency keys expire, or repeats become conflicts. If you intend the loss, set "
-			+ "logging.level." + SetupWarning.PAYLOAD_LOSS.loggerName() + "=error";
+	private static final String SWITCH_ADVICE = "That changes the JSON, so first let stored jobs finish and their "
+			+ "idempotency keys expire, or repeats become conflicts. If you intend the loss, set logging.level."
+			+ SetupWarning.PAYLOAD_LOSS.loggerName() + "=error";
+
+	static final String MAPPER_ADVICE = "If a setting of your mapper omits, masks or rounds it, declare "
+			+ "new Jackson2PayloadCodec() as a bean. If your payloads need your mapper's modules, or Jackson 3's JsonNode "
+			+ "or annotations, move the setting to the classes of your responses instead. " + SWITCH_ADVICE;
 
 	private static final Logger logger = LoggerFactory.getLogger(RewriteCheck.class);
 
@@ -38,6 +42,10 @@ final class RewriteCheck {
 	 * Write a sample of {@link UnusualValues}, read it back, and compare the two.
 	 */
 	void checkSample(Object sample) {
+		if (UnusualValues.isJackson3Node(sample)) {
+			warnIfNodesAreUnknown();
+			return;
+		}
 		try {
 			Class<?> type = (sample instanceof Map) ? Map.class : sample.getClass();
 			Object copy = this.codec.read(this.codec.write(sample), type);
@@ -48,9 +56,19 @@ final class RewriteCheck {
 				warn("A " + type.getSimpleName(), (sample instanceof Map) ? "null or empty entries" : "digits");
 			}
 		}
-		catch (RuntimeException ex) {
+		catch (RuntimeException | LinkageError ex) {
 			// Nobody may ever read this part on its own, so its failure is no finding.
 			logger.debug("Could not read a {} back ({})", sample.getClass().getName(), ex.getClass().getName());
+		}
+	}
+
+	private void warnIfNodesAreUnknown() {
+		if (this.codec instanceof Jackson2PayloadCodec && this.reported.add(Jackson2PayloadCodec.class)) {
+			SetupWarnings.shared()
+				.report(SetupWarning.PAYLOAD_LOSS,
+						"A JsonNode of Jackson 3 loses its content when it is stored, because Jackson 2 writes payloads. "
+								+ "Use a Map or Jackson 2's JsonNode, or let Jackson 3 write payloads. {}",
+						SWITCH_ADVICE);
 		}
 	}
 
@@ -66,8 +84,8 @@ final class RewriteCheck {
 				.map(RewriteCheck::describe)
 				.toList();
 		}
-		catch (RuntimeException ex) {
-			// Comparing runs the code of the application's collections, which may fail.
+		catch (RuntimeException | LinkageError ex) {
+			// Comparing runs the application's getters and collections, which may fail.
 			logger.debug("Could not compare a {} ({})", value.getClass().getName(), ex.getClass().getName());
 			return;
 		}

@@ -99,13 +99,18 @@ final class RewrittenValues {
 
 	private void compareFields(Object given, Object copy) {
 		for (StateField state : StateField.of(given.getClass())) {
-			if (state.isWritten() && isRewritten(state.read(given), state.read(copy))) {
+			// A getter that supplies a default or normalizes hides the difference.
+			if (state.isWritten() && isRewritten(state.read(given), state.read(copy))
+					&& isRewritten(state.callGetter(given), state.callGetter(copy))) {
 				this.fields.add(state.field());
 			}
 		}
 	}
 
 	private boolean isRewritten(@Nullable Object value, @Nullable Object copied) {
+		if (UnusualValues.mayLoadLazily(value)) {
+			return false;
+		}
 		if (value == null) {
 			// An omitted null leaves the field's initial value. Jackson has its own
 			// objects for null, such as an empty Optional, so only scalars count.

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.Date;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,15 +35,17 @@ final class UnusualValues {
 
 	private static final int MAX_DISTINGUISHED_SCALE = 10;
 
+	private static final List<String> PLAIN_COLLECTION_PREFIXES = List.of("java.", "kotlin.");
+
 	private final Map<Class<?>, AtomicInteger> payloadCounts = new ConcurrentHashMap<>();
 
 	private final Set<Sighting> sightings = ConcurrentHashMap.newKeySet();
 
 	/**
-	 * Find the samples to try: each object with a field whose value has a new shape.
-	 * Outside of any object, the sample is the number or time itself, or a map with only
-	 * the unusual entry. A whole map is no sample, because the types of its values are
-	 * unknown.
+	 * Find the samples to try: each outermost object that contains a value of a new
+	 * shape. A part would be written without the annotations of its owner. Outside of any
+	 * object, the sample is the number or time itself, or a map with only the unusual
+	 * entry. A whole map is no sample, because the types of its values are unknown.
 	 * @return the samples, compared by identity
 	 */
 	Set<Object> findIn(Object payload) {
@@ -56,7 +59,7 @@ final class UnusualValues {
 			search.visit(null, payload, false);
 		}
 		catch (RuntimeException | LinkageError ex) {
-			// A field that the mapper skips may be a lazy collection that cannot load.
+			// A plain collection may wrap a lazy one that cannot load.
 			count.set(MAX_PAYLOADS_PER_CLASS);
 		}
 		return search.samples;
@@ -77,9 +80,25 @@ final class UnusualValues {
 			return describeDigits(((Date) value).toInstant());
 		}
 		if (value instanceof Temporal time && time.isSupported(ChronoField.NANO_OF_SECOND)) {
-			return describeDigits(BigDecimal.valueOf(time.getLong(ChronoField.NANO_OF_SECOND), 9));
+			String fraction = describeDigits(BigDecimal.valueOf(time.getLong(ChronoField.NANO_OF_SECOND), 9));
+			boolean hasSeconds = time.isSupported(ChronoField.SECOND_OF_MINUTE)
+					&& time.get(ChronoField.SECOND_OF_MINUTE) != 0;
+			return (hasSeconds) ? "seconds, " + fraction : fraction;
 		}
 		return null;
+	}
+
+	/**
+	 * Whether a value is a collection that a look may load, as those of JPA entities are.
+	 * The mapper need not write it.
+	 */
+	static boolean mayLoadLazily(@Nullable Object value) {
+		return (value instanceof Collection || value instanceof Map)
+				&& PLAIN_COLLECTION_PREFIXES.stream().noneMatch(value.getClass().getName()::startsWith);
+	}
+
+	static boolean isJackson3Node(Object value) {
+		return value.getClass().getName().startsWith("tools.jackson.databind.node.");
 	}
 
 	/**
@@ -92,7 +111,11 @@ final class UnusualValues {
 		private int remaining = MAX_VISITED_VALUES;
 
 		void visit(@Nullable Member member, @Nullable Object value, boolean inMap) {
-			if (this.remaining-- <= 0) {
+			if (this.remaining-- <= 0 || (member != null && mayLoadLazily(value))) {
+				return;
+			}
+			if (value != null && isJackson3Node(value)) {
+				sampleIfNew(value, new Sighting(null, null, false, value.getClass(), "node"));
 				return;
 			}
 			if (member != null) {
@@ -114,7 +137,7 @@ final class UnusualValues {
 				visitAll(member, content.stream().toList(), false);
 			}
 			else if (value != null && !LostProperties.isScalar(value)) {
-				visitFields(value);
+				visitFields(value, (member != null) ? member.sample() : null);
 			}
 		}
 
@@ -125,55 +148,68 @@ final class UnusualValues {
 			}
 		}
 
-		private void visitFields(Object owner) {
+		private void visitFields(Object owner, @Nullable Object outerSample) {
+			// A generic class cannot be read back without its type arguments.
+			boolean readable = owner.getClass().getTypeParameters().length == 0;
+			Object sample = (outerSample == null && readable) ? owner : outerSample;
 			for (StateField state : StateField.of(owner.getClass())) {
 				if (state.isWritten()) {
-					visit(new Member(owner, state.field()), state.read(owner), false);
+					visit(new Member(sample, state.field()), state.read(owner), false);
 				}
 			}
 		}
 
 		private void sampleMember(Member member, @Nullable Object value, boolean inMap) {
+			Object sample = member.sample();
+			if (sample == null) {
+				return;
+			}
+			sampleIfNew(sample, new Sighting(sample.getClass(), null, false, null, "first"));
 			String shape = (LostProperties.isUnset(value)) ? "unset" : describeDigits(value);
 			// A serializer that masks is chosen by a class or by an annotation.
 			if (shape == null && value != null
 					&& (!LostProperties.isScalar(value) || member.field().getAnnotations().length > 0)) {
 				shape = "set";
 			}
-			if (shape != null && isNew(member.field(), value, inMap, shape)) {
-				this.samples.add(member.owner());
+			if (shape != null) {
+				sampleIfNew(sample, new Sighting(sample.getClass(), member.field(), inMap, classOf(value), shape));
 			}
 		}
 
 		private void sampleLooseValue(@Nullable Object value, boolean inMap) {
 			String digits = describeDigits(value);
-			if (inMap && LostProperties.isUnset(value)) {
-				if (isNew(null, value, true, "unset")) {
-					this.samples.add(Collections.singletonMap("entry", value));
-				}
+			if (inMap && !mayLoadLazily(value) && LostProperties.isUnset(value)) {
+				sampleIfNew(Collections.singletonMap("entry", value),
+						new Sighting(null, null, true, classOf(value), "unset"));
 			}
-			else if (digits != null && isNew(null, value, false, digits)) {
-				this.samples.add(value);
+			else if (value != null && digits != null) {
+				sampleIfNew(value, new Sighting(null, null, false, value.getClass(), digits));
 			}
 		}
 
-		private boolean isNew(@Nullable Field field, @Nullable Object value, boolean inMap, String shape) {
-			return UnusualValues.this.sightings
-				.add(new Sighting(field, inMap, (value != null) ? value.getClass() : null, shape));
+		private void sampleIfNew(Object sample, Sighting sighting) {
+			if (UnusualValues.this.sightings.add(sighting)) {
+				this.samples.add(sample);
+			}
+		}
+
+		private static @Nullable Class<?> classOf(@Nullable Object value) {
+			return (value != null) ? value.getClass() : null;
 		}
 
 	}
 
 	/**
-	 * A field of one object.
+	 * A field, and the object that must be written to try it, if there is one.
 	 */
-	private record Member(Object owner, Field field) {
+	private record Member(@Nullable Object sample, Field field) {
 	}
 
 	/**
 	 * A shape of value that has been tried. It never contains the value.
 	 */
-	private record Sighting(@Nullable Field field, boolean inMap, @Nullable Class<?> type, String shape) {
+	private record Sighting(@Nullable Class<?> sampleType, @Nullable Field field, boolean inMap,
+			@Nullable Class<?> valueType, String shape) {
 	}
 
 }

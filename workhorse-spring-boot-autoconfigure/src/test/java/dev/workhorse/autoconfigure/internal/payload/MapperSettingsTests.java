@@ -23,6 +23,8 @@ import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonSerializer;
@@ -47,6 +49,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationEvent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
  * Tests the warning for the settings that applications make for their HTTP responses.
@@ -137,6 +140,16 @@ class MapperSettingsTests {
 	}
 
 	@Test
+	void formatThatCutsSecondsIsReported(CapturedOutput output) {
+		RoundTripCheck check = checkWith(LocalDateTime.class,
+				(time) -> time.truncatedTo(ChronoUnit.MINUTES).toString());
+		check.warnOnce(new Visit(LocalDateTime.parse("2027-01-01T12:00")));
+		assertThat(output).doesNotContain(WARNING);
+		check.warnOnce(new Visit(LocalDateTime.parse("2027-01-01T12:00:01")));
+		assertThat(output).contains("[Visit.at]");
+	}
+
+	@Test
 	void valuesThatArriveEqualAreQuiet(CapturedOutput output) {
 		Map<String, Object> untyped = Map.of("long", 1L, "float", 0.1f, "id", new UUID(1, 2), "at", Instant.EPOCH,
 				"set", Set.of(1), "price", new Price(BigDecimal.ONE), "none", List.of());
@@ -179,7 +192,7 @@ class MapperSettingsTests {
 		RoundTripCheck check = checkWith();
 		check.warnOnce(new Order(List.of("book")));
 		AtomicInteger loads = new AtomicInteger();
-		Order lazy = new Order(new AbstractList<>() {
+		Order lazy = new Order(Collections.unmodifiableList(new AbstractList<>() {
 
 			@Override
 			public String get(int index) {
@@ -191,10 +204,70 @@ class MapperSettingsTests {
 				throw new IllegalStateException("No session for load " + loads.incrementAndGet());
 			}
 
-		});
+		}));
 		check.warnOnce(lazy);
 		check.warnOnce(lazy);
 		assertThat(loads).hasValue(1);
+	}
+
+	@Test
+	void lazyCollectionThatTheMapperSkipsIsNotLoaded() {
+		RoundTripCheck check = checkWith();
+		check.warnOnce(new Invoice(new Customer(List.of("book")), "first"));
+		AtomicInteger loads = new AtomicInteger();
+		List<String> orders = new AbstractList<>() {
+
+			@Override
+			public String get(int index) {
+				return "book";
+			}
+
+			@Override
+			public int size() {
+				return Math.min(1, loads.incrementAndGet());
+			}
+
+		};
+		// the new shape of the note has the payload read back
+		check.warnOnce(new Invoice(new Customer(orders), null));
+		assertThat(loads).hasValue(0);
+	}
+
+	@Test
+	void ownersDecideHowTheirPartsAreWritten(CapturedOutput output) {
+		RoundTripCheck check = checkWith("default-property-inclusion=non_empty");
+		check.warnOnce(new Mended(NULL_ENTRY, new Envelope<>(Optional.of("a")), new Envelope<>(BigDecimal.ONE)));
+		check.warnOnce(new Mended(NULL_ENTRY, new Envelope<>(Optional.empty()),
+				new Envelope<>(new BigDecimal("12345678901234567890.123"))));
+		check.warnOnce(new Envelope<>("first"));
+		check.warnOnce(new Envelope<>(new BigDecimal("12345678901234567890.123")));
+		assertThat(output).doesNotContain("loses", "BigDecimal");
+	}
+
+	@Test
+	void getterThatSuppliesADefaultIsQuiet(CapturedOutput output) {
+		checkWith().warnOnce(new Amount(null));
+		assertThat(output).doesNotContain(WARNING);
+	}
+
+	@Test
+	void errorInALaterReadBackFailsNoRequest() {
+		RoundTripCheck check = checkWith();
+		check.warnOnce(new Fragile("first"));
+		Fragile later = new Fragile("second");
+		later.text = "";
+		assertThatNoException().isThrownBy(() -> check.warnOnce(later));
+	}
+
+	@Test
+	void jackson3NodeIsReportedWhereverJackson2WritesIt(CapturedOutput output) {
+		Object node = JsonMapper.shared().readTree("{\"s3cret\": null}");
+		for (Object payload : List.of(node, Map.of("body", node), new Webhook(Map.of("body", node)))) {
+			checkWith("default-property-inclusion=non_null").warnOnce(payload);
+		}
+		assertThat(output.toString().lines().filter((line) -> line.contains("loses its content")))
+			.hasSize((this.jackson == 2) ? 3 : 0);
+		assertThat(output).doesNotContain("s3cret");
 	}
 
 	private RoundTripCheck checkWith(String... settings) {
@@ -240,6 +313,41 @@ class MapperSettingsTests {
 
 	record Sound(String note, Optional<String> coupon, OffsetDateTime placedAt, int count, String text,
 			Map<Integer, BigDecimal> prices) {
+	}
+
+	record Customer(List<String> orders) {
+	}
+
+	record Invoice(@JsonIgnoreProperties("orders") Customer customer, String note) {
+	}
+
+	record Mended(
+			@JsonInclude(content = JsonInclude.Include.ALWAYS,
+					value = JsonInclude.Include.ALWAYS) Map<String, Object> body,
+			Envelope<Optional<String>> coupon, Envelope<BigDecimal> amount) {
+	}
+
+	record Amount(String currency) {
+
+		@Override
+		public String currency() {
+			return (this.currency != null) ? this.currency : "EUR";
+		}
+
+	}
+
+	static class Fragile {
+
+		public String text;
+
+		@JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+		Fragile(@JsonProperty("text") String text) {
+			if (text.isEmpty()) {
+				throw new NoClassDefFoundError("Missing");
+			}
+			this.text = text;
+		}
+
 	}
 
 	interface Action {
