@@ -45,6 +45,15 @@ class RetentionGrowthIntegrationTests extends AbstractGrowthTests {
 	}
 
 	@Test
+	void nodesTakeTurnsAtRevisitingTheKeptJobs() {
+		seedKeptJobs(5_500);
+		Maintenance other = new Maintenance(this.counter.dataSource(), "workhorse", RetentionSettings.DEFAULTS);
+		other.run();
+		sql("update workhorse.job set key_hash = null where payload = '5400'");
+		assertThat(maintain().jobs() + other.run().jobs() + maintain().jobs() + other.run().jobs()).isOne();
+	}
+
+	@Test
 	void everyOrphanedSignalGoesAlthoughEachCleanUpFollowsARestart() {
 		seedFinishedJobs(1_200);
 		sql("""

@@ -15,9 +15,9 @@ import dev.workhorse.internal.sql.SqlStatement;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Lets the scans of a node that starts go on where any node has got to. Otherwise each
- * start would read all kept jobs, and with frequent restarts no scan would reach its last
- * rows. A position that is lost only costs a scan from the beginning.
+ * Lets the scans of a node go on where any node has got to. Otherwise each start would
+ * read all kept jobs, and with frequent restarts no scan would reach its last rows. A
+ * position that is lost only costs a scan from the beginning.
  */
 final class ScanPositions {
 
@@ -45,8 +45,12 @@ final class ScanPositions {
 		return "clean-up of " + scan.name();
 	}
 
-	synchronized void resumeOnce() {
-		if (this.resumed) {
+	/**
+	 * Take the stored positions, at the start and while a scan is under way. Nodes thus
+	 * take turns at one scan, instead of each reading the same rows.
+	 */
+	synchronized void resume() {
+		if (this.resumed && this.storedUnderWay.isEmpty()) {
 			return;
 		}
 		this.jdbc.forEachRow(FIND_SCAN_POSITIONS,
