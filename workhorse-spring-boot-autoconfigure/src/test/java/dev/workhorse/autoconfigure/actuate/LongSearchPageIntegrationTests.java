@@ -156,6 +156,15 @@ class LongSearchPageIntegrationTests {
 	}
 
 	@Test
+	void maskedKeyIsNotOfferedAsACustomer() throws Exception {
+		this.queue.enqueue("invoice", 1, EnqueueOptions.idempotencyKey("secret-2").delay(Duration.ofDays(1)));
+		Browser browser = search("secret-2");
+		browser.awaitText("This is the key");
+		allowStep(2);
+		assertThat(browser.awaitText("as a job type")).doesNotContain("as a customer");
+	}
+
+	@Test
 	void rowLeadsToTheJobsOfItsCustomerAndKeepsAMaskedKeyMasked() throws Exception {
 		UUID visible = this.queue.enqueue("parcel", 1, LATER.concurrencyKey("initech"));
 		UUID masked = this.queue.enqueue("parcel", 2, LATER.concurrencyKey("secret-1"));

@@ -13,7 +13,7 @@ const MAX_SHOWN = 5;
  * Looks a text up as a key, once for each search. An update of the page only reads the state of the jobs that were found.
  * @param {string | undefined} text
  * @param {unknown} update Changes with every update of the page.
- * @returns {Hit[]}
+ * @returns {{ jobs: Hit[], visibleAsCustomer: boolean }}
  */
 export function useKeyHolders(text, update) {
   const [found, setFound] = useState({});
@@ -23,7 +23,7 @@ export function useKeyHolders(text, update) {
   useEffect(() => {
     let wanted = true;
     const lookUp = () => text && findByKey(text, MAX_SHOWN + 1)
-      .then((holders) => wanted && setFound({ text, jobs: holders }), () => { /* The scan finds them too, and reports errors. */ });
+      .then(({ items, visibleAsCustomer }) => wanted && setFound({ text, jobs: items, visibleAsCustomer }), () => { /* The scan finds them too, and reports errors. */ });
     lookUp();
     refreshes.addEventListener('refresh', lookUp);
     return () => {
@@ -35,12 +35,12 @@ export function useKeyHolders(text, update) {
   useEffect(() => {
     if (jobs.length > 0) {
       findAmong(jobs.map(({ id }) => id)).then(
-        (current) => setFound((/** @type {object} */ latest) => (latest === found ? { text, jobs: current } : latest)),
+        (current) => setFound((/** @type {object} */ latest) => (latest === found ? { ...found, jobs: current } : latest)),
         () => { /* The next update tries again. */ });
     }
   }, [update]);
 
-  return jobs;
+  return { jobs, visibleAsCustomer: found.text === text && Boolean(found.visibleAsCustomer) };
 }
 
 /** @param {{ by: string, job: Hit }} props */

@@ -72,9 +72,9 @@ export async function findById(text) {
  * Finds jobs at once, however old they are, if the text is their key. It can miss a job whose key has a rare scope.
  * @param {string} text
  * @param {number} size
- * @returns {Promise<Hit[]>}
+ * @returns {Promise<{ items: Hit[], visibleAsCustomer: boolean }>} It also says whether the user may filter by the text as a concurrency key.
  */
-export const findByKey = async (text, size) => (await get('search', { 'page.byKey': true, size }, asHeader(text))).items;
+export const findByKey = (text, size) => get('search', { 'page.byKey': true, size }, asHeader(text));
 
 /**
  * Reads a few jobs, and where they have the text.

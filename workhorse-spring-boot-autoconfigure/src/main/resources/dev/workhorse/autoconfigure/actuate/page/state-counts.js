@@ -138,5 +138,5 @@ export function StateCounts({ filter, counts }) {
       ${['running', 'retrying', 'succeeded', 'failed', 'cancelled'].map(choice)}
     </nav>
     ${Object.values(counts ?? {}).some((counted) => shown(counted) === '?') && html`
-      <p class="hint">Counting stopped early. Choose a state with a ? to search all jobs.</p>`}`;
+      <p class="hint">Counting stopped early. Choose a state with a ? to search further.</p>`}`;
 }
