@@ -1,6 +1,7 @@
 package dev.workhorse.internal.durable;
 
 import java.sql.Types;
+import java.time.Duration;
 
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
@@ -18,6 +19,12 @@ import org.slf4j.LoggerFactory;
  * the lock may have stalled all others.
  */
 final class TableLocks {
+
+	/**
+	 * How long a handler waits before it looks. A migration with a {@code lock_timeout}
+	 * of up to ten seconds has given up by then, so that the handler need not roll back.
+	 */
+	static final Duration PATIENCE = Duration.ofSeconds(11);
 
 	private static final Logger logger = LoggerFactory.getLogger(TableLocks.class);
 

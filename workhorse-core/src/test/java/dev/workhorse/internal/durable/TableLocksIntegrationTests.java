@@ -188,12 +188,9 @@ class TableLocksIntegrationTests {
 	@Test
 	void migrationThatGivesUpItsLockRollsNothingBack() {
 		startUntilEffect(single(this::order).inTransaction(), 1);
-		// Hold back the handler's check, so that a slow machine cannot bring it forward.
-		this.network.stall();
-		beginAndAwaitItsLockWait("set lock_timeout = '500ms'; alter table workhorse.job_run alter worker drop default");
+		beginAndAwaitItsLockWait("set lock_timeout = '10s'; alter table workhorse.job_run alter worker drop default");
 		this.effectMayEnd.complete(null);
 		assertThatRuntimeException().isThrownBy(this.otherSession::join).withMessageContaining("lock timeout");
-		this.network.heal();
 		assertNoRollback();
 	}
 
