@@ -11,7 +11,7 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 /**
  * Makes PostgreSQL end a transaction whose node has vanished, so that its locks do not
  * hold up the other nodes for hours. A node that merely pauses loses its transaction too,
- * so use this only for work that can be repeated, and never for a caller's request.
+ * so use this only for work that is then repeated, and never for a caller's request.
  */
 public final class IdleTransactionLimit {
 

@@ -11,12 +11,16 @@ import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.ChildJvm;
 import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.PausingPool;
+import dev.workhorse.testsupport.PausingPool.Notice;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -95,6 +99,17 @@ class KilledUpgradeIntegrationTests {
 				""");
 		upgrade();
 		assertThat(this.jdbc.queryForList("select value from public.limits", String.class)).containsOnly("20s");
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void nodeThatPausesInAChangeFinishesTheUpgrade(Notice notice) {
+		try (PausingPool pool = new PausingPool(this.database, "add column region", notice,
+				() -> NodeClock.advance(Duration.ofSeconds(30)))) {
+			new SchemaMigrator(pool, "workhorse", NEXT).migrate();
+			assertThat(pool.hasPaused()).isTrue();
+		}
+		assertThat(new JobSchema(this.database.dataSource(), "workhorse").version()).isEqualTo(NEXT);
 	}
 
 	@Test

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import javax.sql.DataSource;
 
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.liveness.PausedNode;
 import dev.workhorse.internal.schema.Distribution;
 import dev.workhorse.internal.schema.JobSchema;
 import dev.workhorse.internal.schema.SchemaException;
@@ -104,7 +105,7 @@ public final class CitusSupport implements DistributedSchemas {
 
 	private static <T> T changeSchemaInTransaction(SchemaJdbc jdbc, Supplier<T> work) {
 		try {
-			return jdbc.withIdleTransactionLimit().inTransaction(work);
+			return PausedNode.repeatIfEnded(() -> jdbc.withIdleTransactionLimit().inTransaction(work));
 		}
 		catch (DataAccessException ex) {
 			throw new SchemaException(("Cannot prepare schema '%s' for Citus: %s; connect to the coordinator as the "
