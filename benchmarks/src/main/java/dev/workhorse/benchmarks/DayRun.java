@@ -114,7 +114,7 @@ final class DayRun implements AutoCloseable {
 	}
 
 	/**
-	 * What happened between two checkpoints.
+	 * The figures of the flow between two checkpoints.
 	 *
 	 * @param micros the server's CPU time for each job
 	 * @param walBytes the log for each job

@@ -110,7 +110,7 @@ final class DayStore {
 	}
 
 	/**
-	 * What a vacuum takes for each removed job.
+	 * The cost of a vacuum for each removed job.
 	 *
 	 * @param micros the server's CPU time
 	 * @param walBytes the log that it writes

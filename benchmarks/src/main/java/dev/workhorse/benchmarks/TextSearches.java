@@ -9,8 +9,8 @@ import java.util.Locale;
 import org.springframework.core.io.ClassPathResource;
 
 /**
- * What a whole search for a text costs. With {@code --against}, the other version
- * searches the same tables in turns. Each search must also succeed on a small heap.
+ * The cost of a whole text search. With {@code --against}, the other version searches the
+ * same tables in turns. Each search must also succeed on a small heap.
  */
 final class TextSearches {
 

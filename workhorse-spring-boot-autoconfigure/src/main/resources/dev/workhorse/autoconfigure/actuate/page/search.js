@@ -164,7 +164,7 @@ export function useSearch(criteria, update, named) {
   hasNamed.current = named;
 
   /**
-   * Whoever continues a search has seen its earlier hits, so only a new one counts.
+   * The user has already seen the hits of a continued search, so only a new one counts.
    * @param {Search} from
    * @param {Search} state
    */
