@@ -132,14 +132,14 @@ class ReleasedDataIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "VERSION_5", "VERSION_6", "VERSION_7", "VERSION_8", "RELEASE_10" })
+	@EnumSource(names = { "VERSION_5", "VERSION_6", "VERSION_7", "VERSION_8", "RELEASE_10", "RELEASE_11" })
 	void jobsOfTheReleaseHangByWhatItHasStored(ReleasedDump dump) throws Exception {
 		upgrade(dump);
 		new Version5Checks(this.node, this.jdbc, this::answer).assertJobsHangByTheStoredRunTimeAndTimeout(this.clock);
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "VERSION_8", "VERSION_8_WITH_PEPPER", "RELEASE_10", "RELEASE_10_WITH_PEPPER" })
+	@EnumSource(names = { "VERSION_8", "VERSION_8_WITH_PEPPER", "RELEASE_10", "RELEASE_10_WITH_PEPPER", "RELEASE_11" })
 	void keysAnswerAfterTheApplicationHasDroppedItsDefaultConcurrencyKeys(ReleasedDump dump) throws Exception {
 		upgrade(dump);
 		Workhorse withoutResolver = dump.builder(this.database.dataSource()).build();
@@ -147,14 +147,14 @@ class ReleasedDataIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "VERSION_8", "VERSION_8_WITH_PEPPER", "RELEASE_10", "RELEASE_10_WITH_PEPPER" })
+	@EnumSource(names = { "VERSION_8", "VERSION_8_WITH_PEPPER", "RELEASE_10", "RELEASE_10_WITH_PEPPER", "RELEASE_11" })
 	void plannedJobIsFoundAndCancelledByItsBusinessId(ReleasedDump dump) throws Exception {
 		upgrade(dump);
 		new Version8Checks(this.node, this::answer).assertPlannedJobIsFoundAndCancelled();
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "RELEASE_10", "RELEASE_10_WITH_PEPPER" })
+	@EnumSource(names = { "RELEASE_10", "RELEASE_10_WITH_PEPPER", "RELEASE_11" })
 	void countedErasureOfACustomerSparesTheJobThatNowHasAnotherKey(ReleasedDump dump) throws Exception {
 		upgrade(dump);
 		this.node.jobs().completeBulk(bulkAction("criteria -> 'with-key' is not null"), AUDIT);

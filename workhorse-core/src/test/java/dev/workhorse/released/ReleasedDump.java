@@ -30,7 +30,8 @@ public enum ReleasedDump {
 	VERSION_6_WITH_PEPPER("0.7.0", 6, "released-pepper"), VERSION_7("0.8.0", 7, null),
 	VERSION_7_WITH_PEPPER("0.8.0", 7, "released-pepper"), VERSION_8("0.9.0", 8, null),
 	VERSION_8_WITH_PEPPER("0.9.0", 8, "released-pepper"), RELEASE_10("0.10.0", 8, null),
-	RELEASE_10_WITH_PEPPER("0.10.0", 8, "released-pepper");
+	RELEASE_10_WITH_PEPPER("0.10.0", 8, "released-pepper"), RELEASE_11("0.11.0", 8, null),
+	RELEASE_11_WITH_PEPPER("0.11.0", 8, "released-pepper");
 
 	private final String release;
 
