@@ -15,8 +15,11 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  */
 public final class IdleTransactionLimit {
 
-	/** How long a node may be silent in the middle of a transaction. */
-	public static final Duration LIMIT = Duration.ofSeconds(20);
+	/**
+	 * How long a node may be silent in the middle of a transaction. This is longer than
+	 * the default lease, so that a shorter pause loses no result that is being stored.
+	 */
+	public static final Duration LIMIT = Duration.ofSeconds(40);
 
 	private static final SqlStatement LIMIT_IDLE_TIME = SqlStatement.load(IdleTransactionLimit.class,
 			"limit-idle-time.sql");

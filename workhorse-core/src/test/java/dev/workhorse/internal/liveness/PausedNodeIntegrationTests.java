@@ -30,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 @Tag(Kind.EXHAUSTIVE)
 class PausedNodeIntegrationTests {
 
-	private static final Duration HALF_A_MINUTE = Duration.ofSeconds(30);
+	private static final Duration MINUTE = Duration.ofMinutes(1);
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.create();
@@ -43,7 +43,7 @@ class PausedNodeIntegrationTests {
 	@ParameterizedTest
 	@EnumSource
 	void nodeThatPausesInItsDeclarationStarts(Notice notice) {
-		try (PausingPool pool = pausingFor(HALF_A_MINUTE, notice)) {
+		try (PausingPool pool = pausingFor(MINUTE, notice)) {
 			start(pool);
 			assertThat(pool.hasPaused()).isTrue();
 			assertThat(database.jdbc().queryForList("select from workhorse.recurring_job where type = ?", this.type))
@@ -66,7 +66,7 @@ class PausedNodeIntegrationTests {
 		JdbcTemplate jdbc = database.jdbc();
 		assertThatExceptionOfType(DataAccessException.class).isThrownBy(() -> PausedNode.repeatIfEnded(() -> {
 			tries.incrementAndGet();
-			NodeClock.advance(HALF_A_MINUTE);
+			NodeClock.advance(MINUTE);
 			jdbc.execute("select 1 / 0");
 		}));
 		assertThat(tries).hasValue(1);

@@ -98,14 +98,14 @@ class KilledUpgradeIntegrationTests {
 				execute function public.note_limit()
 				""");
 		upgrade();
-		assertThat(this.jdbc.queryForList("select value from public.limits", String.class)).containsOnly("20s");
+		assertThat(this.jdbc.queryForList("select value from public.limits", String.class)).containsOnly("40s");
 	}
 
 	@ParameterizedTest
 	@EnumSource
 	void nodeThatPausesInAChangeFinishesTheUpgrade(Notice notice) {
 		try (PausingPool pool = new PausingPool(this.database, "add column region", notice,
-				() -> NodeClock.advance(Duration.ofSeconds(30)))) {
+				() -> NodeClock.advance(Duration.ofMinutes(1)))) {
 			new SchemaMigrator(pool, "workhorse", NEXT).migrate();
 			assertThat(pool.hasPaused()).isTrue();
 		}

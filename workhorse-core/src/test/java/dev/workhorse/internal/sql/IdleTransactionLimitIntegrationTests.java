@@ -40,7 +40,7 @@ class IdleTransactionLimitIntegrationTests {
 	private static final CoreDatabase database = CoreDatabase.create();
 
 	@ParameterizedTest
-	@CsvSource({ "0, 20s, 2", "1d, 20s, 2", "1min, 20s, 2", "20s, 20s, 1", "9500ms, 9500ms, 1" })
+	@CsvSource({ "0, 40s, 2", "1d, 40s, 2", "1min, 40s, 2", "40s, 40s, 1", "9500ms, 9500ms, 1" })
 	void limitEndsWithItsTransactionAndIsSentOnlyWhereItIsNeeded(String own, String expected, int sent)
 			throws SQLException {
 		try (Connection connection = database.database().newConnection()) {
@@ -98,7 +98,7 @@ class IdleTransactionLimitIntegrationTests {
 					config.setMaximumPoolSize(1);
 				})) {
 			SchemaJdbc jdbc = new SchemaJdbc(pool, "workhorse").withIdleTransactionLimit();
-			assertThat(limitInTransaction(jdbc)).isEqualTo("20s");
+			assertThat(limitInTransaction(jdbc)).isEqualTo("40s");
 			assertThat(jdbc.template().queryForObject(SHOW, String.class)).isEqualTo("0");
 		}
 	}

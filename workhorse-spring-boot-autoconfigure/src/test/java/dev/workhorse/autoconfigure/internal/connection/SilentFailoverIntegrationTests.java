@@ -107,7 +107,7 @@ class SilentFailoverIntegrationTests {
 					(answer) -> true));
 		closeLater(frozen.accept());
 		proxy.leadTo(database.jdbcUrl());
-		assertThat(limit.join()).isEqualTo("20s");
+		assertThat(limit.join()).isEqualTo("40s");
 		assertThat(application.getDataSource()).isNull();
 		assertThat(
 				new JdbcTemplate(application).queryForObject("show idle_in_transaction_session_timeout", String.class))
