@@ -101,6 +101,7 @@ class ChaosIntegrationTests {
 				System.out.println("Before the faults: " + Polling.await("aborts and releases")
 					.until(() -> AbortTraffic.counts(direct), (counts) -> counts.areAtLeast(MIN_ABORTS_AND_RELEASES)));
 				faults.inject(DURATION);
+				killUntilATakeover(direct, faults);
 				// on a busy machine, nodes are often late with their heartbeats, and
 				// their handlers do not count
 				Polling.await("handlers that count")
@@ -136,6 +137,16 @@ class ChaosIntegrationTests {
 				}
 			}
 		}
+	}
+
+	private static void killUntilATakeover(JdbcTemplate jdbc, Faults faults) {
+		Polling.await("a takeover").ignoreExceptionsMatching(Outages::explain).until(() -> {
+			if (jdbc.queryForList("select from workhorse.job_event where kind = 'lease-expired' limit 1").isEmpty()) {
+				faults.repeatKill();
+				return false;
+			}
+			return true;
+		});
 	}
 
 	private static DataSource pool(TestDatabase database, TcpProxy proxy, boolean autoCommit) {

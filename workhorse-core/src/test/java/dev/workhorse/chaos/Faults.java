@@ -125,6 +125,15 @@ final class Faults {
 		repairAll();
 	}
 
+	/**
+	 * Make up for a kill that has hit no job, as when the paused node had already sent
+	 * its last result.
+	 */
+	void repeatKill() {
+		kill(this.random.nextInt(this.nodes.size()));
+		waitFor(Nature.WILD.lease().multipliedBy(3));
+	}
+
 	private void repairAll() {
 		while (!this.repairs.isEmpty()) {
 			this.repairs.remove().action().run();
