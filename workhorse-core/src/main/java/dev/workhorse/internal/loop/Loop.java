@@ -23,6 +23,8 @@ import org.springframework.util.StringUtils;
  * it succeeds. Not even an {@link OutOfMemoryError} may end a loop, so the code between
  * two rounds must not depend on allocating memory.
  */
+// Its two runners only keep the reference until the loop starts.
+@SuppressWarnings("this-escape")
 public abstract class Loop {
 
 	/** A delay, in nanoseconds, that stands for no limit. */

@@ -34,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * and nodes into a state. The payload of a parent is the type of its child, which is
  * cancelled with it.
  */
+@SuppressWarnings("this-escape")
 public abstract class AbstractStoreTests extends AbstractRecoveryTests {
 
 	protected static final Duration HOUR = Duration.ofHours(1);
