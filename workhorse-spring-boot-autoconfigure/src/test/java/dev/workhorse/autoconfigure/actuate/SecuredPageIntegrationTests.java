@@ -72,7 +72,8 @@ class SecuredPageIntegrationTests {
 	@ParameterizedTest
 	@MethodSource("applications")
 	void linkSurvivesTheLoginAndOnlyOperatorsAct(Class<?> application, String place) throws Exception {
-		try (ConfigurableApplicationContext shop = start(application, place); Browser browser = new Browser()) {
+		try (ConfigurableApplicationContext shop = start(application, place, database);
+				Browser browser = new Browser()) {
 			UUID job = shop.getBean(Queue.class)
 				.enqueue("later", 1,
 						EnqueueOptions.idempotency(Idempotency.key("größe+" + place)).concurrencyKey("acme"));
@@ -103,6 +104,19 @@ class SecuredPageIntegrationTests {
 			assertThat(browser.takeComplaints())
 				.filteredOn((complaint) -> complaint.contains("Content Security Policy"))
 				.isEmpty();
+		}
+	}
+
+	@ParameterizedTest
+	@MethodSource("applications")
+	void tokenOfAnEndedSessionIsToldApartFromAMissingRole(Class<?> application, String place) throws Exception {
+		try (TestDatabase own = TestJobStore.migratedDatabase();
+				ConfigurableApplicationContext shop = start(application, place, own);
+				Browser browser = new Browser()) {
+			UUID job = shop.getBean(Queue.class).enqueue("later", 1);
+			signIn(browser, address(shop) + "?job=" + job, "grace");
+			assertThat(StaleToken.cancel(browser)).contains("You are signed out.");
+			assertThat(shop.getBean(Jobs.class).timeline(job)).extracting(TimelineEntry::by).containsOnlyNulls();
 		}
 	}
 
@@ -148,10 +162,10 @@ class SecuredPageIntegrationTests {
 		return "http://localhost:" + port + prefix + "/manage/ops/jobs";
 	}
 
-	private static ConfigurableApplicationContext start(Class<?> application, String place) {
+	private static ConfigurableApplicationContext start(Class<?> application, String place, TestDatabase store) {
 		return new SpringApplicationBuilder(application)
 			.web((application == Reactive.class) ? WebApplicationType.REACTIVE : WebApplicationType.SERVLET)
-			.properties(TestJobStore.properties(database))
+			.properties(TestJobStore.properties(store))
 			.properties("server.port=0", "spring.main.banner-mode=off", "spring.flyway.enabled=false",
 					"spring.liquibase.enabled=false", "workhorse.worker.enabled=false",
 					"management.endpoints.web.exposure.include=workhorse", "management.endpoints.web.base-path=/manage",

@@ -110,6 +110,51 @@ class TokenLoginPageIntegrationTests {
 	}
 
 	@Test
+	void tokenOfAnEndedSessionIsToldApartFromAMissingRole() throws Exception {
+		try (TokenShop shop = TokenShop.withLogin()) {
+			cancelWithAStaleToken(shop);
+		}
+	}
+
+	@Test
+	void tokenOfAnEndedSessionIsToldApartFromAMissingRoleBehindARedirect() throws Exception {
+		try (TokenShop shop = TokenShop.withLogin(LoginOnly.class)) {
+			cancelWithAStaleToken(shop);
+		}
+	}
+
+	private void cancelWithAStaleToken(TokenShop shop) throws Exception {
+		UUID job = shop.enqueue();
+		this.browser.open(shop.page() + "?job=" + job);
+		this.browser.click("grace");
+		assertThat(StaleToken.cancel(this.browser)).contains(SIGNED_OUT);
+		assertThat(shop.actor(job)).isNull();
+	}
+
+	@Test
+	void missingRoleIsNamedEvenIfAnOutageFollows() throws Exception {
+		try (TokenShop shop = TokenShop.withLogin()) {
+			this.browser.open(shop.page() + "?job=" + shop.enqueue());
+			this.browser.click("sam");
+			this.browser.awaitText("You have read-only access");
+			assertThat(this.browser
+				.run("""
+						{
+						  const send = window.fetch;
+						  window.fetch = (url, options) => {
+						    if (options.method === 'POST') {
+						      window.fetch = () => Promise.reject(new TypeError('Failed to fetch'));
+						    }
+						    return send(url, options);
+						  };
+						}
+						import('%s/page/api.js').then((api) => api.post('page/access', {})).catch((error) => error.message)"""
+					.formatted(shop.page()))
+				.asText()).isEqualTo("You are not allowed to do this.");
+		}
+	}
+
+	@Test
 	void forwardedPortAsksForAName() throws Exception {
 		try (TokenShop shop = TokenShop.withForwardedPort()) {
 			UUID job = shop.enqueue();

@@ -50,15 +50,31 @@ function csrfToken() {
 
 /** @param {string} [inStore] Names the job store while the page shows all of them. */
 export async function post(path, body, inStore) {
+  const response = await sendWithToken(address(path, { store: inStore }), body);
+  if (response.status === 403) {
+    // The token of a session that has just ended is refused like a missing role. Asking for another then fails as signed out.
+    await csrfToken().catch((error) => {
+      if (isSignedOut(error)) {
+        throw error;
+      }
+    });
+  }
+  return content(response);
+}
+
+/**
+ * @param {URL} url
+ * @param {object} body
+ */
+async function sendWithToken(url, body) {
   const csrf = await csrfToken();
-  const url = address(path, { store: inStore });
   const first = await send(url, body, csrf);
   const cookie = document.cookie.match(/(?:^|; )XSRF-TOKEN=([^;]*)/);
   if ((first.status === 401 || first.status === 403) && csrf && cookie) {
     // Some applications accept the token of the cookie only.
-    return content(await send(url, body, { header: csrf.header, token: decodeURIComponent(cookie[1]) }));
+    return send(url, body, { header: csrf.header, token: decodeURIComponent(cookie[1]) });
   }
-  return content(first);
+  return first;
 }
 
 function send(url, body, csrf) {

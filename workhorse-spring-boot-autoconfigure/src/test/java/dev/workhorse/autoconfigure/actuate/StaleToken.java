@@ -1,0 +1,52 @@
+package dev.workhorse.autoconfigure.actuate;
+
+import java.util.Map;
+
+import dev.workhorse.testsupport.Polling;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Ends the session while a CSRF token is on its way to the page, as on a slow network.
+ */
+@NullMarked
+final class StaleToken {
+
+	private static final String HOLD_NEXT_TOKEN = """
+			{
+			  const send = window.fetch;
+			  window.fetch = async (url, options) => {
+			    const response = await send(url, options);
+			    if (url.pathname.endsWith('/page/csrf')) {
+			      window.fetch = send;
+			      await new Promise((release) => { window.releaseToken = release; });
+			    }
+			    return response;
+			  };
+			}
+			true""";
+
+	private static final String WORKING = "Working…";
+
+	private StaleToken() {
+	}
+
+	/**
+	 * Cancel the job that the page shows with such a token.
+	 * @return the message about the action
+	 */
+	static String cancel(Browser browser) throws Exception {
+		browser.awaitText("Cancel…");
+		browser.run(HOLD_NEXT_TOKEN);
+		browser.click("Cancel…");
+		Polling.await("the dialog's token").until(() -> browser.run("'releaseToken' in window").asBoolean());
+		browser.call("Network.clearBrowserCookies", Map.of());
+		browser.fill("Reason", "ordered twice");
+		browser.click("Cancel the job");
+		browser.awaitText(WORKING);
+		browser.run("releaseToken()");
+		return Polling.await("the action's result")
+			.until(() -> browser.run("document.querySelector('.message').innerText").asText(),
+					(message) -> !message.contains(WORKING));
+	}
+
+}
