@@ -184,6 +184,7 @@ class TokenLoginPageIntegrationTests {
 		UUID job = shop.enqueue();
 		this.browser.run("location.hash = '#/job/%s'".formatted(job));
 		this.browser.awaitText(job.toString());
+		noteTheDiscard();
 		holdTokenRequests();
 		this.browser.click("Cancel…");
 		Polling.await("the dialog's request for a token").until(() -> this.browser.run("held.length").asInt() > 0);
@@ -191,6 +192,9 @@ class TokenLoginPageIntegrationTests {
 		confirm();
 		this.browser.run("releaseTokenRequests()");
 		this.browser.awaitText("by ada: ordered twice");
+		// It would be refused if the test ended the session first.
+		assertThat(Polling.await("the dialog's last request")
+			.until(() -> this.browser.run("discardStatus").asInt(), (status) -> status > 0)).isEqualTo(200);
 		assertThat(shop.actor(job)).isEqualTo("ada");
 		assertThat(this.browser.takeComplaints()).noneMatch((complaint) -> complaint.contains("status of 403"));
 	}
@@ -210,6 +214,26 @@ class TokenLoginPageIntegrationTests {
 				    window.fetch = send;
 				    const responses = await Promise.all(held.map(({ url, options }) => send(url, options)));
 				    held.forEach(({ answer }, index) => answer(responses[index]));
+				  };
+				}
+				true""");
+	}
+
+	/**
+	 * The dialog previews the action as a bulk action, and discards that in the
+	 * background.
+	 */
+	private void noteTheDiscard() throws Exception {
+		this.browser.run("""
+				{
+				  const send = window.fetch;
+				  window.discardStatus = 0;
+				  window.fetch = async (url, options) => {
+				    const response = await send(url, options);
+				    if (url.pathname.includes('/bulk-actions/')) {
+				      discardStatus = response.status;
+				    }
+				    return response;
 				  };
 				}
 				true""");
