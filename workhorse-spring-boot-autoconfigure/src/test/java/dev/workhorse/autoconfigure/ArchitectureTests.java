@@ -36,6 +36,7 @@ class ArchitectureTests {
 			Map.entry("legacy", "Jackson 3 reads the same spellings of stored JSON as Jackson 2"),
 			Map.entry("loop", "threads are created in one way, and the pool's watchdog interrupts handlers"),
 			Map.entry("operations.attention", "the page, health and meters read findings"),
+			Map.entry("operations.bulk", "the page counts the jobs of a bulk action in short requests"),
 			Map.entry("operations.capacity", "the page shows the slots and limits of queues"),
 			Map.entry("operations.reports", "Internals is the entry point to the parts of a Workhorse"),
 			Map.entry("operations.shares", "the page shows which types and keys have most of the jobs"),

@@ -1,16 +1,15 @@
 package dev.workhorse.internal.search;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.link.LinkQueries;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.JobSearch;
+import org.jspecify.annotations.Nullable;
 
 /**
  * For an erasure of personal data, separates the jobs that match its search exactly, and
@@ -25,34 +24,36 @@ public final class ErasureScanner {
 	}
 
 	/**
-	 * Find all jobs for an erasure of personal data, and pass them on in batches.
-	 * @param selected takes the jobs to erase: those whose own fields contain exactly the
-	 * search text, or all matching jobs if the search has no text
-	 * @param unselected takes the jobs that contain only a similar text, or match only
-	 * through an ancestor
-	 * @return the selected jobs whose id, event id or key equals the search text
+	 * Find the jobs for an erasure, and pass them on like
+	 * {@link JobScanner#readPagesOfMatches}.
 	 */
-	public List<UUID> partitionByExactMatch(JobSearch search, Consumer<List<UUID>> selected,
-			Consumer<List<UUID>> unselected) {
+	public @Nullable String readPages(JobSearch search, @Nullable String after, Predicate<Page> pages) {
+		return this.scanner.readPagesOfMatches(search, JobScanner.Source.ALL, after,
+				(found) -> pages.test(partition(search, found)));
+	}
+
+	private Page partition(JobSearch search, List<UUID> found) {
 		String text = search.text();
 		if (text == null) {
-			this.scanner.forEachPageOfMatches(search, JobScanner.Source.ALL, selected);
-			return List.of();
+			return new Page(found, List.of(), List.of());
 		}
-		List<UUID> named = new ArrayList<>();
-		this.scanner.forEachPageOfMatches(search, JobScanner.Source.ALL, (found) -> {
-			Map<UUID, String> fields = this.scanner.matcher(search, text, WordBounds.EXACT)
-				.ownMatchingFieldByJob(found);
-			Set<UUID> exact = fields.keySet();
-			exact.stream()
-				.filter((id) -> JobMatcher.FIELDS_KEPT_ON_REPLACE.contains(fields.get(id)))
-				.forEach(named::add);
-			selected.accept(List.copyOf(exact));
-			if (exact.size() < found.size()) {
-				unselected.accept(found.stream().filter((id) -> !exact.contains(id)).toList());
-			}
-		});
-		return named;
+		Map<UUID, String> fields = this.scanner.matcher(search, text, WordBounds.EXACT).ownMatchingFieldByJob(found);
+		List<UUID> exact = List.copyOf(fields.keySet());
+		return new Page(exact,
+				exact.stream().filter((id) -> JobMatcher.FIELDS_KEPT_ON_REPLACE.contains(fields.get(id))).toList(),
+				found.stream().filter((id) -> !fields.containsKey(id)).toList());
+	}
+
+	/**
+	 * The findings in one portion of the jobs.
+	 *
+	 * @param exact the jobs to erase: those whose own fields contain exactly the search
+	 * text, or all matching jobs if the search has no text
+	 * @param named those of them whose id, event id or key equals the search text
+	 * @param lookalikes the jobs that contain only a similar text, or match only through
+	 * an ancestor
+	 */
+	public record Page(List<UUID> exact, List<UUID> named, List<UUID> lookalikes) {
 	}
 
 }

@@ -342,7 +342,7 @@ class IncidentPageIntegrationTests {
 		Browser browser = page.open("overview");
 		assertThat(browser.awaitText("10,000+ × mail are being retried")).contains("10,000+ × sms failed");
 		browser.click("Failed");
-		browser.awaitText("There are more failed jobs than these numbers show");
+		browser.awaitText("Only the latest failures were read");
 		browser.fill("Type", "mail");
 		browser.click("Filter");
 		assertThat(browser.awaitText("To check older ones")).doesNotContain("No failures need attention");

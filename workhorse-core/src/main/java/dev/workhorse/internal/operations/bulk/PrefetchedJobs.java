@@ -3,6 +3,7 @@ package dev.workhorse.internal.operations.bulk;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 
 import dev.workhorse.internal.loop.Deadline;
@@ -38,10 +39,11 @@ final class PrefetchedJobs {
 	 * Supply the same jobs, once their nodes have had time to put each prefetched one
 	 * back, or to store that it has begun.
 	 */
-	JobSource afterNodesHaveReported(JobSource jobs, Instant startedBy) {
-		return (pages) -> jobs.forEachPage((ids) -> {
+	JobSource afterNodesHaveReported(JobSource jobs, PreparedAction abort) {
+		Instant startedBy = Objects.requireNonNull(abort.runAt());
+		return (after, pages) -> jobs.readPages(after, (ids) -> {
 			awaitReports(ids, startedBy);
-			pages.accept(ids);
+			return pages.test(ids);
 		});
 	}
 

@@ -1,12 +1,11 @@
 -- For the preview of a bulk erasure, which blanks the data of jobs, counts the related jobs, such as children, that
--- will be erased although they were not selected, and stores that number in the action. Returns:
--- - the action;
--- - up to :max_types job types of those related jobs, and the id of the oldest;
+-- will be erased although they were not selected. Returns one row:
+-- - their number, up to :max_types of their job types, and the id of the oldest;
 -- - lookalikes: how many jobs will not be erased because it is uncertain whether they match the search text, with up to
---   :max_names of their ids. The caller has stored these jobs in bulk_action_job under the id :unselected_id;
+--   :max_names of their ids. These are the jobs of the list :unselected_id that are not erased yet;
 -- - the names of up to :max_names recurring jobs that created any of the erased jobs.
--- Locks: the action.
--- Indexes: bulk_action_pk, bulk_action_job_pk, recurring_job_pk and those of find-family.sql.
+-- Locks: none.
+-- Indexes: bulk_action_job_pk, recurring_job_pk and those of find-family.sql.
 with recursive
 \ir selected-family.part.sql,
 member as materialized (
@@ -27,14 +26,13 @@ relative as (
   cross join lateral (select job.type from workhorse.job where job.id = unselected.id limit 1) as job
 ),
 kept as materialized (
-  select job_id from workhorse.bulk_action_job where action_id = :unselected_id except select id from member
+  select job_id
+  from workhorse.bulk_action_job
+  where action_id = :unselected_id and workhorse.bulk_action_applies('erase', job_id, null)
+  except
+  select id from member
 )
-update workhorse.bulk_action
-set relatives = relative.jobs,
-  criteria = case when total > 0 then criteria end
-from relative
-where id = :id
-returning bulk_action.*, relative.types, relative.job_id, (select count(*) from kept) as lookalikes, array(
+select 'erased' as kind, relative.*, (select count(*) from kept) as lookalikes, array(
   select job_id from kept order by job_id desc limit :max_names
 ) as lookalike_ids, array(
   select made.schedule
@@ -43,3 +41,4 @@ returning bulk_action.*, relative.types, relative.job_id, (select count(*) from 
   order by made.schedule
   limit :max_names
 ) as recurring_jobs
+from relative

@@ -4,15 +4,15 @@
 --   and a dependent or parent that has nothing left to wait for continues.
 -- - If :reruns is true, the rerun jobs whose prerequisite is still failed or removed will fail again.
 -- - Each job that fails starts its failure handler, if it has one.
--- The caller has stored the related jobs that a retry reruns, or an erasure cancels, in bulk_action_job under the id
--- :notes_id. This statement reads those rows and deletes them.
--- Locks: the deleted rows.
+-- It starts from two lists of the count: the selected jobs that may have related jobs (:linked_id), and the related
+-- jobs that a retry reruns or an erasure cancels (:notes_id).
+-- Locks: none.
 -- Indexes: bulk_action_job_pk, bulk_action_job_id_idx, job_pk, job_child_uq, job_link_pk, job_link_job_idx,
 -- job_run_pk, job_outcome_pk, job_wait_pk, job_waiter_pk, job_link_unsuccessful_idx, failure_handler_pk.
 with recursive spreading (job_id, state, selected) as (
-  select listed.job_id, cast(:ending as text), listed.action_id = :id
+  select listed.job_id, cast(:ending as text), listed.action_id = :linked_id
   from workhorse.bulk_action_job as listed
-  where listed.action_id in (:id, :notes_id)
+  where listed.action_id in (:linked_id, :notes_id)
     and :removes
     and (select true from workhorse.job_run where job_run.job_id = listed.job_id)
   union
@@ -93,22 +93,20 @@ freed as (
   cross join lateral (select * from workhorse.job_run where job_run.job_id = waiter.job_id limit 1) as run
   offset 0
 ),
-noted as (
-  delete from workhorse.bulk_action_job where action_id = :notes_id returning job_id
-),
 rerun as not materialized (
   select job_id from workhorse.bulk_action_job where action_id in (:id, :notes_id)
 ),
 failing_again (job_id) as (
-  select rerun.job_id
-  from rerun
-  where :reruns
+  select listed.job_id
+  from workhorse.bulk_action_job as listed
+  where listed.action_id in (:linked_id, :notes_id)
+    and :reruns
     and (select job_id from workhorse.job_waiter order by job_id limit 1) is not null
     and (
       select true
       from workhorse.job_link as link
       cross join lateral workhorse.link_target(link.job_id) as target
-      where link.waiter_id = rerun.job_id
+      where link.waiter_id = listed.job_id
         and link.ended is not null
         and coalesce(target.state, link.ended) in ('failed', 'removed')
         and workhorse.link_verdict(link.kind, 'failed') is not null
@@ -130,8 +128,9 @@ consequence as (
   select job_id, 'failed-again' from failing_again
   union all
   select job_id, 'retried'
-  from noted
-  where not :removes
+  from workhorse.bulk_action_job as noted
+  where noted.action_id = :notes_id
+    and not :removes
     and (select true from workhorse.bulk_action_job where action_id = :id and job_id = noted.job_id limit 1) is null
 )
 select

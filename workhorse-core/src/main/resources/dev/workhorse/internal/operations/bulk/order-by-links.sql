@@ -1,7 +1,7 @@
--- Reorders the jobs of a bulk action so that dependencies are respected, and returns the action. If the action removes
--- jobs, a dependent is processed before its prerequisites. If it retries or redrives dead letters, a dependent is
--- processed after them. This applies at any depth, even through jobs that are not selected. The order is stored in the
--- sort key bulk_action_job.turn.
+-- Reorders the jobs of a bulk action so that dependencies are respected. If the action removes jobs, a dependent is
+-- processed before its prerequisites. If it retries or redrives dead letters, a dependent is processed after them. This
+-- applies at any depth, even through jobs that are not selected. The order is stored in the sort key
+-- bulk_action_job.turn. Only the jobs of the list :linked_id can have dependents.
 -- Locks: the bulk_action_job rows that it updates.
 -- Indexes: bulk_action_pk, bulk_action_job_pk, bulk_action_job_id_idx, job_link_job_idx, job_run_pk,
 -- job_outcome_pk.
@@ -9,8 +9,7 @@ with recursive direct as materialized (
   select selected.job_id, link.waiter_id
   from workhorse.bulk_action_job as selected
   cross join lateral workhorse.links_to(selected.job_id) as link
-  where selected.action_id = :id
-    and (:removes or :recovers)
+  where selected.action_id = :linked_id
 ),
 reached (job_id, turn, waits) as (
   select
@@ -49,12 +48,9 @@ corrected as materialized (
   ) as found
   where found.waits
   group by found.job_id
-),
-moved as (
-  update workhorse.bulk_action_job
-  set turn = corrected.turn
-  from corrected
-  where bulk_action_job.ctid = corrected.row_id
-    and bulk_action_job.turn <> corrected.turn
 )
-select * from workhorse.bulk_action where id = :id
+update workhorse.bulk_action_job
+set turn = corrected.turn
+from corrected
+where bulk_action_job.ctid = corrected.row_id
+  and bulk_action_job.turn <> corrected.turn

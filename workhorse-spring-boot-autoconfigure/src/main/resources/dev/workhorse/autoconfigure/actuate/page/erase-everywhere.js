@@ -5,6 +5,7 @@ import { html, useEffect, useRef, useState } from './preact.js';
 import { ALL_STORES, Coverage } from './all-stores.js';
 import { post } from './api.js';
 import { ACTIONS, Outcome, Scope } from './bulk.js';
+import { discard } from './bulk-count.js';
 import { Consequences } from './consequences.js';
 import { AuditFields, Failure, openDialog, submitted, useStopOnEscape } from './dialog.js';
 import { ErasureDetails, ErasureNotes, ErasureResult, HiddenPayloads, erasedJobs, finishErasure, removeSelectedSchedules } from './erase.js';
@@ -48,20 +49,19 @@ function useErasure(criteria) {
   /** @type {{ parts: Part[], stopped?: boolean, closed?: boolean }} */
   const life = useRef({ parts: [] }).current;
   const update = (/** @type {object} */ change) => setState((/** @type {object} */ before) => ({ ...before, ...change }));
-  const discard = () => life.parts.forEach(({ count }) => (
-    post(`bulk-actions/${count.id}`, { action: 'discard' }, count.store).catch(() => { /* It expires anyway. */ })));
+  const discardCounts = () => life.parts.forEach(({ count }) => discard(count.id, count.store));
 
   useEffect(() => {
     post('bulk-actions', { ...criteria, action: 'erase' }, ALL_STORES).then((answers) => {
       life.parts = answers.items.map((/** @type {StoreCount} */ count) => ({ count, progress: count, removed: [] }));
       setState({ answers });
       if (life.closed) {
-        discard();
+        discardCounts();
       }
     }, (error) => setState({ error }));
     return () => {
       life.closed = life.stopped = true;
-      discard();
+      discardCounts();
     };
   }, []);
 

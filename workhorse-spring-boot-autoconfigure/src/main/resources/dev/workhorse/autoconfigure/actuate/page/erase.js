@@ -2,6 +2,7 @@
 
 import { html, useEffect, useLayoutEffect, useRef, useState } from './preact.js';
 import { get, post } from './api.js';
+import { countInSteps } from './bulk-count.js';
 import { HeldKeys } from './erase-keys.js';
 import { many } from './format.js';
 import { Tags, Time } from './parts.js';
@@ -140,7 +141,7 @@ const refusal = (message) => Object.assign(new Error(`${message} Nothing was era
  * @returns {Promise<ErasureCount>}
  */
 async function recount(criteria, store) {
-  const count = await post('bulk-actions', { ...criteria, action: 'erase' }, store);
+  const count = await countInSteps('bulk-actions', { ...criteria, action: 'erase' }, { store });
   await post(`bulk-actions/${count.id}`, { action: 'discard' }, store);
   return { ...count, store };
 }
@@ -180,7 +181,7 @@ export async function finishErasure(criteria, audit, removed, store) {
   const left = await recount(criteria, store);
   let late = 0;
   for (const recurringJob of left.total > 0 ? removed : []) {
-    let count = await post('bulk-actions', { ...criteria, recurringJob, action: 'erase' }, store);
+    let count = await countInSteps('bulk-actions', { ...criteria, recurringJob, action: 'erase' }, { store });
     while (!count.done) {
       count = await post(`bulk-actions/${count.id}`, { action: 'proceed', ...audit }, store);
     }

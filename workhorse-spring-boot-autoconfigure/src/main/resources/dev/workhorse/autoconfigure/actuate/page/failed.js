@@ -2,7 +2,7 @@
 
 import { html, useState } from './preact.js';
 import { get } from './api.js';
-import { many, number } from './format.js';
+import { count, many } from './format.js';
 import { ErrorText } from './error.js';
 import { FailureJobState } from './failure.js';
 import { link } from './route.js';
@@ -20,24 +20,24 @@ export async function load({ filter }) {
   return { failures: failures.items, capped: failures.capped, letters };
 }
 
-/** @param {{ jobs: number, filter: import('./search.js').Criteria, deadLetters?: boolean }} props */
-const Choices = ({ jobs, ...props }) => mayAct && html`
+/** @param {{ jobs: number, capped?: boolean, filter: import('./search.js').Criteria, deadLetters?: boolean }} props */
+const Choices = ({ jobs, capped, ...props }) => mayAct && html`
   <span class="choices">
-    <span>${jobs > 0 && html`<${RunAllAgain} primary=${!failedWithPrerequisite(props.filter)} jobs=${jobs} ...${props} />`}</span>
+    <span>${jobs > 0 && html`<${RunAllAgain} primary=${!failedWithPrerequisite(props.filter)} jobs=${jobs} capped=${capped} ...${props} />`}</span>
     <${BulkButton} action="redrive" ...${props} />
     <${BulkButton} action="dismiss" ...${props} />
   </span>`;
 
-const groupColumns = (filter) => [
-  { name: 'jobs', kind: 'number', cell: ({ jobs }) => number(jobs) },
+const groupColumns = (filter, capped) => [
+  { name: 'jobs', kind: 'number', cell: ({ jobs }) => count({ count: jobs, capped }) },
   { name: 'type', cell: ({ type, errorName: errorType }) => html`
     <a href=${link('failed', null, { ...filter, type, errorType })}>${type}</a>
     ${mayAct && html`<p class="pause-type"><${PauseType} type=${type} queue=${filter.queue} /></p>`}` },
   { name: 'latest error', kind: 'main', cell: ErrorText },
-  { name: 'first', kind: 'number wide', cell: ({ firstAt }) => html`<${Time} at=${firstAt} />` },
+  { name: 'first', kind: 'number wide', cell: ({ firstAt }) => html`${capped && 'since at least '}<${Time} at=${firstAt} />` },
   { name: 'latest', kind: 'number wide', cell: ({ latestAt }) => html`<${Time} at=${latestAt} />` },
   { name: '', kind: 'buttons', cell: (group) => group.errorType && html`
-    <${Choices} deadLetters jobs=${group.jobs - group.heldByFailureHandler} filter=${ofGroup(group, filter)} />` },
+    <${Choices} deadLetters jobs=${group.jobs - group.heldByFailureHandler} capped=${capped} filter=${ofGroup(group, filter)} />` },
   ];
 
 function became({ redrivenAs, newerJob }, failureJob) {
@@ -47,6 +47,13 @@ function became({ redrivenAs, newerJob }, failureJob) {
   }
   return failureJob ? html`<${FailureJobState} ...${failureJob} />` : 'none yet';
 }
+
+/**
+ * This view reads only the latest failures, whatever their type, while a search goes on to the oldest job.
+ * @param {{ filter: import('./search.js').Criteria }} props
+ */
+const SearchAll = ({ filter: { type, errorType, queue } }) => html`
+  <a href=${link('jobs', null, { state: 'failed', type, errorType, queue })}>Search all failed jobs</a>`;
 
 const isOpen = ({ redrivenAs, newerJob }) => redrivenAs.length === 0 && !newerJob;
 
@@ -74,14 +81,16 @@ export function View({ route: { filter }, data: { failures, capped, letters } })
       <${TimeField} name="until" label="Failed until" filter=${filter} />
     <//>
     <h2>By error</h2>
-    ${capped && failures.length > 0 && html`<p>There are more failed jobs than these numbers show. An action on a group includes its older jobs.</p>`}
-    <${Table} label="Failed jobs by error" columns=${groupColumns(group)}
-      empty=${capped ? 'The latest failures need no attention. To check older ones, set “Failed until”.' : 'No failures need attention.'}
+    ${capped && html`
+      <p>Only the latest failures were read, so there can be more jobs and other errors.
+        ${failures.length > 0 && ' An action on a group includes its older jobs.'} <${SearchAll} filter=${filter} /></p>`}
+    <${Table} label="Failed jobs by error" columns=${groupColumns(group, capped)}
+      empty=${capped ? 'None among the latest failures.' : 'No failures need attention.'}
       rows=${failures.map((failure) => ({ key: `${failure.type}/${failure.errorName}`, ...failure }))} />
     <${HowToAct} />
     <h2>Latest</h2>
     <p class="selection">${ids.length > 0 ? html`<${Choices} jobs=${ids.length} filter=${{ ids: ids.join(',') }} />` : `${many(letters.items.length, 'job')}`}</p>
     <${Table} label="Failed jobs" columns=${columns} rows=${letters.items.map((letter) => ({ key: letter.id, ...letter }))}
-      empty="No failed jobs." />
+      empty=${letters.next ? 'None among the failures that were read. Older ones were not read.' : 'No failed jobs.'} />
     <${Next} view="failed" filter=${filter} page=${letters} />`;
 }

@@ -54,13 +54,13 @@ const began = ({ since: at }) => at && html` since <${Time} at=${at} />`;
 
 /** @param {Issue} issue */
 function failed(issue) {
-  const { details: group, culprit, advice } = issue;
+  const { details: group, capped, culprit, advice } = issue;
   const { type, errorName: errorType, jobs, firstAt, latestAt, heldByFailureHandler: held } = group;
   const view = culprit ? lookAtCulprit(issue, { type, errorType, state: 'failed' }) : look(link('failed', null, { type, errorType }));
   const again = errorType && !failedWithPrerequisite({ errorType }) && jobs > held
-    && html`<${RunAllAgain} deadLetters primary=${false} jobs=${jobs - held} filter=${ofGroup(group)} />`;
+    && html`<${RunAllAgain} deadLetters primary=${false} jobs=${jobs - held} capped=${capped} filter=${ofGroup(group)} />`;
   return {
-    after: html` ${jobs > 1 ? 'since' : 'at'} <${Time} at=${firstAt} /> – <${ErrorText} ...${group} />`,
+    after: html` ${(capped && 'since at least') || (jobs > 1 ? 'since' : 'at')} <${Time} at=${firstAt} /> – <${ErrorText} ...${group} />`,
     facts: html`${jobs > 1 && html`Most recently at <${Time} at=${latestAt} />. `}${
       held > 0 && `${many(held, 'job')} cannot run again, because a failure handler has undone steps or has yet to finish.`}`,
     buttons: advice.remedy === 'run-again' ? [again, view] : [view, again],
@@ -69,7 +69,7 @@ function failed(issue) {
 
 /** @param {Issue} issue */
 function beingRetried(issue) {
-  const { after, facts, figure, jobs, retry } = retrying(issue.details);
+  const { after, facts, figure, jobs, retry } = retrying(issue.details, issue.capped);
   const view = lookAtCulprit(issue, jobs);
   return { after, figure, [issue.culprit ? 'more' : 'facts']: facts, buttons: issue.advice.remedy === 'run-again' ? [retry, view] : [view, retry] };
 }

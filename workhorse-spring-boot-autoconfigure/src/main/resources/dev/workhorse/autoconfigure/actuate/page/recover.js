@@ -3,7 +3,7 @@
 import { html } from './preact.js';
 import { BulkButton } from './bulk.js';
 import { ConsequencesFor } from './consequences.js';
-import { number } from './format.js';
+import { count } from './format.js';
 import { AlreadyCopied } from './new-job.js';
 import { Act } from './question.js';
 
@@ -45,6 +45,6 @@ export const Dismiss = ({ run, final }) => html`
 export const ofGroup = ({ type, errorName: errorType, latestAt }, { queue, from } = {}) => (
   { type, errorType, queue, from, until: new Date(Date.parse(latestAt) + 1).toISOString() });
 
-/** @param {{ jobs: number, filter: import('./search.js').Criteria, deadLetters?: boolean, primary?: boolean }} props */
-export const RunAllAgain = ({ jobs, ...props }) => html`
-  <${BulkButton} primary action="retry" label=${`Run ${number(jobs)} again…`} ...${props} />`;
+/** @param {{ jobs: number, capped?: boolean, filter: import('./search.js').Criteria, deadLetters?: boolean, primary?: boolean }} props */
+export const RunAllAgain = ({ jobs, capped, ...props }) => html`
+  <${BulkButton} primary action="retry" label=${`Run ${count({ count: jobs, capped })} again…`} ...${props} />`;

@@ -11,10 +11,10 @@ import { JobLink, Time } from './parts.js';
  *   highestPostponements: number, firstAt: string, latestJob: string, nextAttemptAt?: string, failedAttempts: number[] }} Group
  */
 
-/** @param {{ values: number[] }} props */
-function FailedAttempts({ values }) {
+/** @param {{ values: number[], capped: boolean }} props */
+function FailedAttempts({ values, capped }) {
   const top = Math.max(1, ...values);
-  const label = `${many(values.reduce((sum, value) => sum + value, 0), 'failed attempt')} in the last hour`;
+  const label = `${capped ? 'At least ' : ''}${many(values.reduce((sum, value) => sum + value, 0), 'failed attempt')} in the last hour`;
   return html`
     <figure class="bars">
       <svg aria-hidden="true" viewBox="0 0 ${values.length} ${top}" preserveAspectRatio="none">
@@ -30,8 +30,9 @@ const times = (count) => (count > 1 ? many(count, 'time') : 'once');
 /**
  * Returns the parts of an entry for the overview.
  * @param {Group} group
+ * @param {boolean} capped Whether the group has only some of the jobs.
  */
-export function retrying(group) {
+export function retrying(group, capped) {
   const { type, errorName, jobs, highestAttempt, highestPostponements: postponements, firstAt, latestJob, nextAttemptAt, failedAttempts } = group;
   const filter = { retrying: 'true', type, errorType: errorName };
   const facts = [highestAttempt > 0 && `failed ${times(highestAttempt)}`, postponements > 0 && `been postponed ${times(postponements)}`].filter(Boolean);
@@ -40,9 +41,9 @@ export function retrying(group) {
   const who = (jobs === 1 && 'It') || (mixed && 'One job') || (Math.max(highestAttempt, postponements) > 1 && 'The worst job') || 'Each job';
   return {
     after: html` – <${ErrorText} ...${group} />`,
-    facts: html`Since <${Time} at=${firstAt} />. ${who} has ${facts.join(mixed ? ', and one has ' : ' and ')} so far.${
+    facts: html`Since ${capped && 'at least '}<${Time} at=${firstAt} />. ${who} has ${facts.join(mixed ? ', and one has ' : ' and ')} so far.${
       nextAttemptAt && html` The next attempt starts at <${Time} at=${nextAttemptAt} />.`} <${JobLink} id=${latestJob}>Latest ${highestAttempt > 0 ? 'failure' : 'postponement'}<//>`,
-    figure: highestAttempt > 0 && html`<${FailedAttempts} values=${failedAttempts} />`,
+    figure: highestAttempt > 0 && html`<${FailedAttempts} values=${failedAttempts} capped=${capped} />`,
     jobs: filter,
     retry: html`<${BulkButton} action="run-now" label="Retry all now…" filter=${filter} />`,
   };

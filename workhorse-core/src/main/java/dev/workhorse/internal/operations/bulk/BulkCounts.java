@@ -1,0 +1,185 @@
+package dev.workhorse.internal.operations.bulk;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.key.KeyHasher;
+import dev.workhorse.internal.loop.Deadline;
+import dev.workhorse.internal.operations.bulk.CountPosition.Stage;
+import dev.workhorse.internal.search.JobScanner;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.wakeup.WakeUps;
+import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.BulkProgress;
+import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.JobSearch;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prepares bulk actions: takes a count through its {@linkplain Stage stages}. Java does
+ * that in one call. The page spreads it over short requests, which any node can answer.
+ */
+public final class BulkCounts {
+
+	private static final String OPERATION_NAME = "prepare a bulk action";
+
+	private final CallerTransaction transaction;
+
+	private final BulkOperations operations;
+
+	private final JobScanner scanner;
+
+	private final UnresolvedDeadLetters deadLetters;
+
+	private final PrefetchedJobs prefetchedJobs;
+
+	private final BulkSelection selection;
+
+	private final SideEffects sideEffects;
+
+	private final ErasureSelection erasures;
+
+	public BulkCounts(CallerTransaction transaction, KeyHasher hasher, WakeUps wakeUps) {
+		this.transaction = transaction;
+		this.operations = new BulkOperations(transaction, hasher, wakeUps);
+		this.scanner = new JobScanner(transaction, hasher);
+		this.deadLetters = new UnresolvedDeadLetters(transaction);
+		this.prefetchedJobs = new PrefetchedJobs(transaction, wakeUps);
+		this.selection = new BulkSelection(transaction, this.operations);
+		this.sideEffects = new SideEffects(transaction, this.operations);
+		this.erasures = new ErasureSelection(transaction, hasher, this.selection, this.sideEffects);
+	}
+
+	BulkProgress count(BulkAction request, JobSearch search) {
+		return countAll(plan(request, search));
+	}
+
+	BulkProgress count(BulkAction request, DeadLetterFilter filter) {
+		return countAll(plan(request, filter));
+	}
+
+	BulkProgress count(BulkAction request, JobSource jobs) {
+		return countAll(plan(request, (action) -> jobs));
+	}
+
+	/**
+	 * Count for about the given time, and for at least one page of jobs.
+	 * @param from the {@code next} of the previous call, or {@code null} to begin
+	 */
+	public PartialCount countSome(BulkAction request, JobSearch search, @Nullable String from, Duration time) {
+		return run(plan(request, search), from, Deadline.after(time)::hasPassed);
+	}
+
+	public PartialCount countSome(BulkAction request, DeadLetterFilter filter, @Nullable String from, Duration time) {
+		return run(plan(request, filter), from, Deadline.after(time)::hasPassed);
+	}
+
+	JobSource jobsMatching(BulkAction.Kind kind, JobSearch search) {
+		JobScanner.Source source = (actsOnDeadLetters(kind)) ? JobScanner.Source.DEAD_LETTERS : JobScanner.Source.LIVE;
+		return (after, pages) -> this.scanner.readPagesOfMatches(search, source, after, pages);
+	}
+
+	private Plan plan(BulkAction request, JobSearch search) {
+		if (request.kind() == BulkAction.Kind.ERASE) {
+			this.erasures.requirePossible(search);
+			return new Plan(request, ErasureSelection.OPERATION_NAME,
+					(action) -> this.erasures.exactMatches(search, action),
+					(action, found) -> this.erasures.finish(search, action));
+		}
+		JobSource jobs = jobsMatching(request.kind(), search);
+		if (request.kind() == BulkAction.Kind.ABORT) {
+			return plan(BulkAction.abort(latestStartOf(request)),
+					(action) -> this.prefetchedJobs.afterNodesHaveReported(jobs, action));
+		}
+		return plan(request, (action) -> jobs);
+	}
+
+	// Limits an abort to attempts that have started by now, because the operator's
+	// preview did not include later attempts.
+	private Instant latestStartOf(BulkAction abort) {
+		Instant now = this.transaction.execute((session) -> session.jdbc().now());
+		Instant given = abort.startedBy();
+		return (given != null && given.isBefore(now)) ? given : now;
+	}
+
+	private Plan plan(BulkAction request, DeadLetterFilter filter) {
+		if (!actsOnDeadLetters(request.kind())) {
+			throw new InvalidRequestException("action", "retry, redrive or dismiss for dead letters",
+					request.kind().label());
+		}
+		return plan(request, (action) -> this.deadLetters.matching(filter, request.kind(), null));
+	}
+
+	private Plan plan(BulkAction request, Function<PreparedAction, JobSource> jobs) {
+		return new Plan(request, OPERATION_NAME, jobs, this::finish);
+	}
+
+	private BulkProgress finish(PreparedAction action, long found) {
+		SideEffects.Counted effects = this.sideEffects.count(action, OPERATION_NAME);
+		return this.selection.finish(action, effects.relatives(), OPERATION_NAME)
+			.withConsequences(effects.consequences())
+			.withIneligibleCountFrom(found);
+	}
+
+	private boolean actsOnDeadLetters(BulkAction.Kind kind) {
+		return this.operations.of(kind).effect() == BulkOperation.Effect.RECOVERS;
+	}
+
+	private BulkProgress countAll(Plan plan) {
+		return run(plan, null, () -> false).action();
+	}
+
+	private PartialCount run(Plan plan, @Nullable String from, BooleanSupplier timeIsUp) {
+		CountPosition position = (from != null) ? CountPosition.parse(from) : null;
+		PreparedAction action = (position != null)
+				? this.selection.findUnfinished(position.actionId(), plan.request().kind(), plan.name())
+				: this.selection.begin(plan.request(), plan.name());
+		if (position == null) {
+			position = CountPosition.start(action.id());
+		}
+		while (position.stage() != Stage.FINISH) {
+			position = advance(plan, action, position, timeIsUp);
+			if (timeIsUp.getAsBoolean()) {
+				return new PartialCount(this.selection.findUnfinished(action.id(), action.kind(), plan.name()),
+						position.text());
+			}
+		}
+		return new PartialCount(plan.finish().apply(action, position.found()), null);
+	}
+
+	private CountPosition advance(Plan plan, PreparedAction action, CountPosition position, BooleanSupplier timeIsUp) {
+		if (position.stage() == Stage.SELECT) {
+			AtomicLong found = new AtomicLong();
+			String next = plan.jobs().apply(action).readPages(position.after(), (ids) -> {
+				found.addAndGet(ids.size());
+				this.selection.addEligibleJobs(action, ids, plan.name());
+				return !timeIsUp.getAsBoolean();
+			});
+			return position.plusFound(found.get()).advanceTo(next, Stage.ORDER);
+		}
+		if (position.stage() == Stage.ORDER) {
+			this.selection.orderByLinks(action, plan.name());
+			return position.advanceTo(null, Stage.RELATIVES);
+		}
+		return position.advanceTo(this.sideEffects.listRetriedRelatives(action, position.after(), timeIsUp),
+				Stage.FINISH);
+	}
+
+	/**
+	 * What differs between the counts of the kinds of action.
+	 *
+	 * @param request the action
+	 * @param name the name of the operation, for messages
+	 * @param jobs supplies the candidates for the stored action
+	 * @param finish runs the last stage, given how many candidates there were
+	 */
+	private record Plan(BulkAction request, String name, Function<PreparedAction, JobSource> jobs,
+			BiFunction<PreparedAction, Long, BulkProgress> finish) {
+	}
+
+}

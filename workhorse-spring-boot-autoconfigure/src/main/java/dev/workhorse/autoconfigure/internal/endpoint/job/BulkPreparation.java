@@ -1,0 +1,92 @@
+package dev.workhorse.autoconfigure.internal.endpoint.job;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+import dev.workhorse.autoconfigure.internal.endpoint.route.ExtendedDescriptor;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameter;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
+import dev.workhorse.internal.operations.bulk.BulkCounts;
+import dev.workhorse.internal.operations.bulk.PartialCount;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.operations.reports.StoreReports;
+import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.BulkProgress;
+import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.runtime.Workhorse;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the jobs of a bulk action: for a script in one request, and for the page in as
+ * many short ones as it takes, so that none outlasts the timeout of a proxy.
+ */
+public final class BulkPreparation {
+
+	/**
+	 * The page sends {@code start}, and then the {@code page.countFrom} of each answer
+	 * until one has none.
+	 */
+	public static final Parameter<String> COUNT_FROM = Parameter.text("page.countFrom");
+
+	/**
+	 * How long one request keeps counting or applying a bulk action before it responds
+	 * with the progress.
+	 */
+	static final Duration WORK_TIME_PER_REQUEST = Duration.ofMillis(500);
+
+	private final Workhorse workhorse;
+
+	private final Jobs jobs;
+
+	public BulkPreparation(Workhorse workhorse, Jobs jobs) {
+		this.workhorse = workhorse;
+		this.jobs = jobs;
+	}
+
+	/**
+	 * Count the jobs of the request's search.
+	 * @param preview describes the finished count
+	 */
+	ExtendedDescriptor count(BulkAction action, RouteRequest request,
+			Function<BulkProgress, ExtendedDescriptor> preview) {
+		JobSearch search = JobCriteria.search(request);
+		return countsInSteps(request)
+			.map((counts) -> describe(counts.countSome(action, search, from(request), WORK_TIME_PER_REQUEST), preview))
+			.orElseGet(() -> preview.apply(this.jobs.prepareBulk(action, search)));
+	}
+
+	public ExtendedDescriptor count(BulkAction action, RouteRequest request, DeadLetterFilter filter) {
+		return countsInSteps(request)
+			.map((counts) -> describe(counts.countSome(action, filter, from(request), WORK_TIME_PER_REQUEST),
+					BulkPreparation::describe))
+			.orElseGet(() -> describe(this.jobs.prepareRecovery(action, filter)));
+	}
+
+	// An application's own Jobs bean may narrow or refuse a count, so it must get it.
+	private Optional<BulkCounts> countsInSteps(RouteRequest request) {
+		if (request.get(COUNT_FROM) == null || this.jobs != this.workhorse.jobs()) {
+			return Optional.empty();
+		}
+		return Internals.of(this.workhorse).findReports().map(StoreReports::bulkCounts);
+	}
+
+	private static @Nullable String from(RouteRequest request) {
+		String from = request.require(COUNT_FROM);
+		return (from.equals("start")) ? null : from;
+	}
+
+	private static ExtendedDescriptor describe(PartialCount count, Function<BulkProgress, ExtendedDescriptor> preview) {
+		String next = count.next();
+		return (next != null) ? describe(count.action()).with("page", Map.of("countFrom", next))
+				: preview.apply(count.action());
+	}
+
+	static ExtendedDescriptor describe(BulkProgress count) {
+		return new ExtendedDescriptor(BulkProgressDescriptor.of(count));
+	}
+
+}
