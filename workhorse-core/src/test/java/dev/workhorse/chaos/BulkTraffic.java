@@ -74,25 +74,26 @@ final class BulkTraffic implements Traffic {
 					(work) -> Answer.of(caller.queue().enqueueWithResult(KIND, work, options)));
 		}
 		else {
-			caller.maintain(KIND, () -> operate(caller.jobs(), caller.random().nextInt(6)));
+			caller.maintain(KIND, () -> operate(caller, caller.random().nextInt(6)));
 		}
 	}
 
-	private static void operate(Jobs jobs, int choice) {
+	private static void operate(Caller caller, int choice) {
+		Jobs jobs = caller.jobs();
 		switch (choice) {
-			case 0 -> apply(jobs, BulkAction.cancel(), JobSearch.of(JOBS.tagged("wrong")));
-			case 1 -> apply(jobs, BulkAction.runNow(), JobSearch.of(JOBS));
-			case 2 -> postpone(jobs);
+			case 0 -> apply(caller, BulkAction.cancel(), JobSearch.of(JOBS.tagged("wrong")));
+			case 1 -> apply(caller, BulkAction.runNow(), JobSearch.of(JOBS));
+			case 2 -> postpone(caller);
 			case 3 -> jobs.overrideLimits(KIND,
 					QueueLimits.none().withConcurrency(1).withRate(20, Duration.ofMillis(100)), AUDIT);
-			case 4 -> apply(jobs, BulkAction.cancel(), JobSearch.of(JOBS).withConcurrencyKey("acme"));
+			case 4 -> apply(caller, BulkAction.cancel(), JobSearch.of(JOBS).withConcurrencyKey("acme"));
 			default -> jobs.resetLimits(KIND, AUDIT);
 		}
 	}
 
-	private static void postpone(Jobs jobs) {
+	private static void postpone(Caller caller) {
 		try {
-			apply(jobs, BulkAction.rescheduleTo(Instant.now().plusSeconds(1)), JobSearch.of(JOBS));
+			apply(caller, BulkAction.rescheduleTo(Instant.now().plusSeconds(1)), JobSearch.of(JOBS));
 		}
 		catch (InvalidRequestException ex) {
 			// an outage has outlasted the delay
@@ -100,9 +101,9 @@ final class BulkTraffic implements Traffic {
 		}
 	}
 
-	private static void apply(Jobs jobs, BulkAction action, JobSearch search) {
-		UUID id = jobs.prepareBulk(action, search).id();
-		jobs.completeBulk(id, new Audit("chaos", id.toString()));
+	private static void apply(Caller caller, BulkAction action, JobSearch search) {
+		UUID id = caller.count(action, search).id();
+		caller.jobs().completeBulk(id, new Audit("chaos", id.toString()));
 	}
 
 	@Override

@@ -13,6 +13,10 @@ import javax.sql.DataSource;
 
 import dev.workhorse.Queue;
 import dev.workhorse.conductor.Conductor;
+import dev.workhorse.internal.operations.bulk.SteppedCount;
+import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.BulkProgress;
+import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.runtime.Workhorse;
@@ -70,6 +74,12 @@ final class Caller {
 
 	Jobs jobs() {
 		return this.workhorse.jobs();
+	}
+
+	/** Count a bulk action in one call, or in steps as the page does. */
+	BulkProgress count(BulkAction action, JobSearch search) {
+		return chance(50) ? SteppedCount.begin(this.workhorse, action, search).finish()
+				: jobs().prepareBulk(action, search);
 	}
 
 	DataSource dataSource() {

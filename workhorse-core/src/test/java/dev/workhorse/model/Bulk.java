@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
+import dev.workhorse.internal.operations.bulk.SteppedCount;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.JobFilter;
@@ -49,7 +50,7 @@ final class Bulk {
 			Map<Job, Request> requests = new HashMap<>();
 			counted.forEach((job) -> requests.put(job, job.request));
 			JobSearch search = (this.group != null) ? in(this.queue).withConcurrencyKey(this.group) : in(this.queue);
-			BulkProgress count = world.api().jobs().prepareBulk(BulkAction.cancel(), search);
+			BulkProgress count = SteppedCount.begin(world.api(), BulkAction.cancel(), search).finish();
 			Violation.expect((long) counted.size(), count.total(), "count of a bulk cancel", counted);
 			world.run(this.between);
 			world.api().jobs().completeBulk(count.id(), World.AUDIT);

@@ -1,6 +1,8 @@
 package dev.workhorse.racing;
 
+import dev.workhorse.internal.operations.bulk.SteppedCount;
 import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +35,12 @@ record Selection(String queue, @Nullable String tag, @Nullable String concurrenc
 		JobFilter filter = JobFilter.all().inQueue(this.queue);
 		JobSearch ofAnyKey = JobSearch.of((this.tag != null) ? filter.tagged(this.tag) : filter);
 		JobSearch search = (this.concurrencyKey != null) ? ofAnyKey.withConcurrencyKey(this.concurrencyKey) : ofAnyKey;
-		return caller.call(name, this,
-				(node) -> node.jobs().completeBulk(node.jobs().prepareBulk(action, search).id(), Caller.AUDIT));
+		boolean inSteps = caller.oneIn(2);
+		return caller.call(name, this, (node) -> {
+			BulkProgress count = (inSteps) ? SteppedCount.begin(node, action, search).finish()
+					: node.jobs().prepareBulk(action, search);
+			return node.jobs().completeBulk(count.id(), Caller.AUDIT);
+		});
 	}
 
 }

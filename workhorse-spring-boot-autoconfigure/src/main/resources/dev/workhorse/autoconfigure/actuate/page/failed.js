@@ -16,8 +16,8 @@ export const title = () => 'Failed';
 
 export async function load({ filter }) {
   const { after, ...group } = filter;
-  const [failures, letters] = await Promise.all([get('dead-letter-causes', group), get('dead-letters', filter)]);
-  return { failures: failures.items, capped: failures.capped, letters };
+  const [causes, letters] = await Promise.all([get('dead-letter-causes', group), get('dead-letters', filter)]);
+  return { causes, letters };
 }
 
 /** @param {{ jobs: number, capped?: boolean, filter: import('./search.js').Criteria, deadLetters?: boolean }} props */
@@ -57,7 +57,7 @@ const SearchAll = ({ filter: { type, errorType, queue } }) => html`
 
 const isOpen = ({ redrivenAs, newerJob }) => redrivenAs.length === 0 && !newerJob;
 
-export function View({ route: { filter }, data: { failures, capped, letters } }) {
+export function View({ route: { filter }, data: { causes: { items: failures, capped }, letters } }) {
   const { after, ...group } = filter;
   const [picked, setPicked] = useState([]);
   const pick = (id) => setPicked(picked.includes(id) ? picked.filter((other) => other !== id) : [...picked, id]);

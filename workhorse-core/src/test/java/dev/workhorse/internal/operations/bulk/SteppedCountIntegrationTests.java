@@ -1,0 +1,268 @@
+package dev.workhorse.internal.operations.bulk;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.EnqueueRequest;
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.internal.operations.AbstractStoreTests;
+import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.BulkProgress;
+import dev.workhorse.operations.Consequence;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.runtime.Workhorse;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * The page counts a bulk action over several requests, and applies it over several more.
+ */
+class SteppedCountIntegrationTests extends AbstractStoreTests {
+
+	/** More than one scan reads. */
+	private static final int MANY = 10_050;
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.frozenAt(START);
+
+	SteppedCountIntegrationTests() {
+		super(database);
+	}
+
+	@AfterEach
+	void restoreTheSlices() {
+		BulkSlices.setJobsPerSlice(BulkSlices.DEFAULT_JOBS_PER_SLICE);
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "RETRY", "REDRIVE", "DISMISS" })
+	void deadLettersAreCountedAsInOneCall(BulkAction.Kind kind) {
+		BulkSlices.setJobsPerSlice(1);
+		for (int family = 0; family < 15; family++) {
+			UUID parent = runParent("parent", "call");
+			run("call", NOW.after(child(parent)));
+		}
+		BulkAction action = switch (kind) {
+			case RETRY -> BulkAction.retry();
+			case REDRIVE -> BulkAction.redrive();
+			default -> BulkAction.dismiss();
+		};
+		SteppedCount count = SteppedCount.begin(this.node, action, ALL.ofType("call"));
+		assertThat(count.latest().action().total()).isBetween(1L, 29L);
+		BulkProgress stepped = count.finish();
+		assertThat(stepped.total()).isEqualTo(30);
+		assertThat(stepped.relatives()).isEqualTo((kind == BulkAction.Kind.RETRY) ? 15 : 0);
+		assertSame(stepped, this.jobs.prepareRecovery(action, ALL.ofType("call")));
+		assertThat(database.count("bulk_action")).as("the actions, without their lists").isEqualTo(2);
+	}
+
+	@Test
+	void anotherNodeContinuesTheCountAndKnowsTheIneligibleJobs() {
+		enqueue("work", NOW);
+		enqueueMany(MANY, LATER);
+		enqueue("work", NOW);
+		PartialCount count = SteppedCount.begin(this.node, BulkAction.runNow(), JobSearch.all()).latest();
+		assertThat(count.action().total()).isEqualTo(9_999);
+		Workhorse other = database.builder().manual().build();
+		BulkProgress finished = SteppedCount.countsOf(other)
+			.countSome(BulkAction.runNow(), JobSearch.all(), count.next(), Duration.ofDays(1))
+			.action();
+		assertThat(List.of(finished.total(), finished.ineligible())).containsExactly((long) MANY, 2L);
+	}
+
+	@Test
+	void membersOfALargeGroupAreCountedAsInOneCall() {
+		UUID callback = this.workflows
+			.enqueueGroup(new EnqueueRequest("call", "callback"),
+					Collections.nCopies(MANY, new EnqueueRequest("work", "member", LATER)))
+			.jobId();
+		SteppedCount count = SteppedCount.begin(this.node, BulkAction.cancel(), JobSearch.all().membersOf(callback));
+		assertThat(count.latest().action().total()).isEqualTo(10_000);
+		BulkProgress stepped = count.finish();
+		assertThat(List.of(stepped.total(), stepped.ineligible())).containsExactly((long) MANY, 0L);
+		assertThat(stepped.consequences()).map(Consequence::toString).containsExactly("1 started [call]");
+	}
+
+	@Test
+	void erasureKeepsWhatEachRequestHasFound() {
+		UUID lookalike = enqueue("work", LATER.tags("Anna-GmbH"));
+		UUID tagged = enqueue("work", LATER.tags("anna"));
+		enqueueMany(MANY, LATER);
+		UUID named = invoke("work", InvokeOptions.dedupeKey("anna").delay(HOUR));
+		SteppedCount count = SteppedCount.begin(this.node, BulkAction.erase(), JobSearch.all().matching("anna"));
+		assertThat(count.latest().action().total()).isEqualTo(1);
+		BulkProgress stepped = count.finish();
+		assertThat(stepped.lookalikeJobs().items()).containsExactly(lookalike);
+		// Only its key names the person, and a replacement keeps that.
+		invoke("work", InvokeOptions.dedupeKey("anna").delay(DAY));
+		assertThat(this.jobs.completeBulk(stepped.id(), ADA).applied()).isEqualTo(2);
+		assertThat(List.of(named, tagged, lookalike)).map(this::state)
+			.containsExactly(JobState.CANCELLED, JobState.CANCELLED, JobState.SCHEDULED);
+	}
+
+	@Test
+	void dependentOfAReplacedJobIsCountedAndOrderedWithItsSuccessor() {
+		handle("replaced", (text, job) -> {
+			enqueue("call", NOW.after(job.jobId()));
+			invoke("replaced", InvokeOptions.dedupeKey("k").delay(HOUR));
+			return null;
+		});
+		invoke("replaced", InvokeOptions.dedupeKey("k"));
+		runDue();
+		JobSearch successor = JobSearch.of(JobFilter.all().ofType("replaced"));
+		assertThat(SteppedCount.begin(this.node, BulkAction.cancel(), successor).finish().consequences())
+			.map(Consequence::toString)
+			.containsExactly("1 cancelled [call]");
+	}
+
+	@Test
+	void repeatedRequestCountsNoJobTwice() {
+		BulkSlices.setJobsPerSlice(1);
+		IntStream.range(0, 60).forEach((job) -> enqueueAndRun("call"));
+		SteppedCount count = SteppedCount.begin(this.node, BulkAction.retry(), ALL);
+		SteppedCount.countsOf(this.node).countSome(BulkAction.retry(), ALL, count.latest().next(), Duration.ZERO);
+		BulkProgress finished = count.finish();
+		assertThat(List.of(finished.total(), finished.ineligible())).containsExactly(60L, 0L);
+	}
+
+	@Test
+	void unfinishedCountCannotBeApplied() {
+		UUID job = enqueue("work", LATER);
+		UUID action = SteppedCount.begin(this.node, BulkAction.cancel(), JobSearch.all()).latest().action().id();
+		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> this.jobs.proceedBulk(action, ADA));
+		assertThat(state(job)).isEqualTo(JobState.SCHEDULED);
+	}
+
+	@Test
+	void finishedCountOrAnotherActionCannotBeContinued() {
+		enqueue("work", LATER);
+		SteppedCount count = SteppedCount.begin(this.node, BulkAction.runNow(), JobSearch.all());
+		String position = count.latest().next();
+		assertRefused(() -> continueAt(BulkAction.cancel(), position));
+		count.finish();
+		assertRefused(() -> continueAt(BulkAction.runNow(), position));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "next", "a b c d", "%s SELECT many ", "%s LATER 0 ", "%s SELECT 0 yesterday",
+			"%s SELECT 0 yesterday_%<s", "%s RELATIVES 0 first" })
+	void positionThatNoCountGaveIsRefused(String format) {
+		UUID action = SteppedCount.begin(this.node, BulkAction.retry(), ALL).latest().action().id();
+		assertRefused(() -> SteppedCount.countsOf(this.node)
+			.countSome(BulkAction.retry(), ALL, format.formatted(action), Duration.ZERO));
+	}
+
+	@Test
+	void discardedCountLeavesNothingAndCannotBeContinued() {
+		enqueue("work", NOW.after(enqueue("work", LATER)));
+		SteppedCount count = SteppedCount.begin(this.node, BulkAction.cancel(), JobSearch.all());
+		assertThat(database.count("bulk_action_job")).as("two jobs, and their list").isEqualTo(4);
+		assertThat(this.jobs.discardBulk(count.latest().action().id())).isTrue();
+		assertRefused(count::step);
+		assertNothingIsLeft();
+	}
+
+	@Test
+	void discardThatWaitsForARequestRemovesItsJobsToo() {
+		BulkSlices.setJobsPerSlice(1);
+		IntStream.range(0, 30).forEach((job) -> enqueueAndRun("call"));
+		SteppedCount count = SteppedCount.begin(this.node, BulkAction.retry(), ALL);
+		UUID action = count.latest().action().id();
+		CompletableFuture<Boolean> discarded = database.transaction().execute((status) -> {
+			count.step();
+			CompletableFuture<Boolean> waiting = CompletableFuture.supplyAsync(() -> this.jobs.discardBulk(action));
+			database.awaitLockWaiters(1);
+			return waiting;
+		});
+		assertThat(discarded.join()).isTrue();
+		assertNothingIsLeft();
+	}
+
+	@Test
+	void pageOfADiscardedCountIsNotStored() {
+		UUID job = enqueue("work", LATER);
+		JobSource discardedMeanwhile = (after, pages) -> {
+			database.jdbc().update("delete from workhorse.bulk_action");
+			pages.test(List.of(job));
+			return null;
+		};
+		assertRefused(() -> SteppedCount.countsOf(this.node).count(BulkAction.cancel(), discardedMeanwhile));
+		assertNothingIsLeft();
+	}
+
+	@Test
+	void maintenanceRemovesAnAbandonedCountWithItsLists() {
+		enqueue("work", NOW.after(enqueue("work", NOW.delay(DAY.multipliedBy(9)))));
+		SteppedCount.begin(this.node, BulkAction.cancel(), JobSearch.all());
+		cleanUpAfter(DAY);
+		cleanUpAfter(HOUR);
+		assertNothingIsLeft();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "criteria", "jsonb_build_object('askedToStop', 0)" })
+	void sliceOfAnOlderNodeSkipsNoJob(String criteriaAfterItsSlice) {
+		BulkSlices.setJobsPerSlice(2);
+		enqueueMany(7, LATER);
+		UUID action = this.jobs.prepareBulk(BulkAction.cancel(), JobSearch.all()).id();
+		this.jobs.proceedBulk(action, ADA);
+		database.jdbc().update("""
+				with handled as (
+				  delete from workhorse.bulk_action_job
+				  where job_id in (select job_id from workhorse.bulk_action_job order by turn, place limit 2)
+				)
+				update workhorse.bulk_action set skipped = 2, criteria = %s""".formatted(criteriaAfterItsSlice));
+		assertThat(this.jobs.completeBulk(action, ADA).applied()).isEqualTo(5);
+		assertThat(database.count("bulk_action_job")).isZero();
+	}
+
+	private void enqueueMany(int jobs, EnqueueOptions options) {
+		for (int left = jobs; left > 0; left -= 1_000) {
+			this.node.queue()
+				.enqueueAll(Collections.nCopies(Math.min(left, 1_000), new EnqueueRequest("work", "job", options)));
+		}
+	}
+
+	private void continueAt(BulkAction action, String position) {
+		SteppedCount.countsOf(this.node).countSome(action, JobSearch.all(), position, Duration.ZERO);
+	}
+
+	private static void assertRefused(ThrowingCallable request) {
+		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(request)
+			.withMessageContaining("count again");
+	}
+
+	private static void assertNothingIsLeft() {
+		assertThat(List.of(database.count("bulk_action"), database.count("bulk_action_job"))).containsOnly(0L);
+	}
+
+	private static void assertSame(BulkProgress stepped, BulkProgress whole) {
+		assertThat(List.of(stepped.total(), stepped.relatives(), stepped.ineligible(), stepped.consequences()))
+			.isEqualTo(List.of(whole.total(), whole.relatives(), whole.ineligible(), whole.consequences()));
+		assertThat(orderOf(stepped)).isEqualTo(orderOf(whole));
+	}
+
+	private static List<UUID> orderOf(BulkProgress action) {
+		return database.jdbc()
+			.queryForList("select job_id from workhorse.bulk_action_job where action_id = ? order by turn, place",
+					UUID.class, action.id());
+	}
+
+}
