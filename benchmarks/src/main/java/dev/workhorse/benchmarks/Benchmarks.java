@@ -15,8 +15,9 @@ public final class Benchmarks {
 			new DayWorkload(), new SizingWorkload(), new BackendMemoryWorkload(), new FleetWorkload(),
 			new DistanceWorkload(), new KeyedEventsWorkload(), new DrainWorkload(), new WorkflowsWorkload(),
 			new GroupWorkload(), new BulkWorkload(), new BacklogWorkload(), new OldSnapshotLimitsWorkload(),
-			new LimitsWorkload(), new PausedWorkload(), new ViewsWorkload(), new WatchingWorkload(), new IdleWorkload(),
-			new StoresWorkload(), new MemoryWorkload(), new EffectsWorkload(), new FlowWorkload());
+			new LimitsWorkload(), new PausedWorkload(), new ViewsWorkload(), new WatchingWorkload(),
+			new IncidentWorkload(), new IdleWorkload(), new StoresWorkload(), new MemoryWorkload(),
+			new EffectsWorkload(), new FlowWorkload());
 
 	private Benchmarks() {
 	}

@@ -106,6 +106,12 @@ class BenchmarksIntegrationTests {
 	}
 
 	@Test
+	void runsTheDeadLettersOfAnIncidentAgain(CapturedOutput output) throws Exception {
+		Benchmarks.run(Arguments.parse("--only", "incident", "--case", "run-again", "--scale", "0.0002"));
+		assertThat(output).contains("| run-again | count |", "| run-again | apply |");
+	}
+
+	@Test
 	void findsAJobByItsKeyAndByItsText(CapturedOutput output) throws Exception {
 		Benchmarks.run(Arguments.parse("--only", "views", "--case", "search", "--rounds", "1", "--scale", "0.002"));
 		assertThat(output).contains("| the oldest job, by its held key |", "| 200 children |", "| 100 jobs of 5 kB |");

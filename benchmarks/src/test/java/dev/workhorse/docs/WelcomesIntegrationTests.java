@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.Banner;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -56,7 +57,8 @@ class WelcomesIntegrationTests {
 
 	@BeforeAll
 	static void start() {
-		context = new SpringApplicationBuilder(Shop.class).bannerMode(Banner.Mode.OFF)
+		context = new SpringApplicationBuilder(Shop.class).web(WebApplicationType.NONE)
+			.bannerMode(Banner.Mode.OFF)
 			.properties("spring.datasource.url=" + database.jdbcUrl())
 			.run();
 		mails = context.getBean(RecordedMails.class);
