@@ -340,12 +340,13 @@ class IncidentPageIntegrationTests {
 				""");
 
 		Browser browser = page.open("overview");
-		assertThat(browser.awaitText("10,000+ × mail are being retried")).contains("10,000+ × sms failed");
+		assertThat(browser.awaitText("10,000+ × mail are being retried")).contains("10,000+ × sms failed",
+				"Since at least");
 		browser.click("Failed");
 		browser.awaitText("Only the latest failures were read");
 		browser.fill("Type", "mail");
 		browser.click("Filter");
-		assertThat(browser.awaitText("To check older ones")).doesNotContain("No failures need attention");
+		assertThat(browser.awaitText("None among the latest failures")).doesNotContain("No failures need attention");
 
 		// The only recent letter was replaced, and the old ones still need attention.
 		this.jdbc.execute("""

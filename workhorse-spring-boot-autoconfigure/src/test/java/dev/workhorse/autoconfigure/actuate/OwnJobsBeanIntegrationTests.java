@@ -5,17 +5,21 @@ import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.stream.Stream;
 
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.Issue;
+import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
@@ -59,7 +63,8 @@ class OwnJobsBeanIntegrationTests {
 			.properties("server.port=0", "spring.main.banner-mode=off", "spring.flyway.enabled=false",
 					"spring.liquibase.enabled=false", "workhorse.worker.enabled=false",
 					"management.endpoints.web.exposure.include=workhorse",
-					"management.endpoint.workhorse.anonymous-access=accept")
+					"management.endpoint.workhorse.anonymous-access=accept",
+					"management.endpoint.workhorse.access=unrestricted")
 			.run();
 	}
 
@@ -102,10 +107,29 @@ class OwnJobsBeanIntegrationTests {
 		assertThat(issues.at("/1/page/urgency").asString()).isEqualTo("attention");
 	}
 
+	@Test
+	void beanStillNarrowsTheCountsOfThePage() throws Exception {
+		Queue queue = application.getBean(Queue.class);
+		queue.enqueue("report", 1, EnqueueOptions.defaults().delay(Duration.ofDays(1)).concurrencyKey("ours"));
+		queue.enqueue("report", 2, EnqueueOptions.defaults().delay(Duration.ofDays(1)).concurrencyKey("theirs"));
+
+		String count = send(request("/bulk-actions").header("Content-Type", "application/json")
+			.POST(BodyPublishers.ofString("{\"action\": \"cancel\", \"page.countFrom\": \"start\"}")));
+
+		assertThat(count).contains("\"total\":1,").doesNotContain("countFrom");
+	}
+
 	private static String get(String path) throws Exception {
-		URI uri = URI.create("http://localhost:%s/actuator/workhorse%s"
-			.formatted(application.getEnvironment().getProperty("local.server.port"), path));
-		HttpResponse<String> response = http.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
+		return send(request(path));
+	}
+
+	private static HttpRequest.Builder request(String path) {
+		return HttpRequest.newBuilder(URI.create("http://localhost:%s/actuator/workhorse%s"
+			.formatted(application.getEnvironment().getProperty("local.server.port"), path)));
+	}
+
+	private static String send(HttpRequest.Builder request) throws Exception {
+		HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
 		assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
 		return response.body();
 	}
@@ -119,6 +143,8 @@ class OwnJobsBeanIntegrationTests {
 			InvocationHandler wrapper = (proxy, method, arguments) -> switch (method.getName()) {
 				case "partPauses" -> InvocationHandler.invokeDefault(proxy, method);
 				case "issues" -> withOwnIssue(workhorse.jobs().issues());
+				case "prepareBulk" -> workhorse.jobs()
+					.prepareBulk((BulkAction) arguments[0], ((JobSearch) arguments[1]).withConcurrencyKey("ours"));
 				default -> method.invoke(workhorse.jobs(), arguments);
 			};
 			return (Jobs) Proxy.newProxyInstance(Jobs.class.getClassLoader(), new Class<?>[] { Jobs.class }, wrapper);

@@ -1,0 +1,194 @@
+package dev.workhorse.autoconfigure.actuate;
+
+import java.sql.Connection;
+import java.sql.Statement;
+import java.util.List;
+
+import javax.sql.DataSource;
+
+import dev.workhorse.internal.operations.bulk.BulkSlices;
+import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.Polling;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * An operator acts on more jobs than one request can count, or than a view reads.
+ */
+@Tag(Kind.BROWSER)
+class LargeIncidentPageIntegrationTests {
+
+	/**
+	 * Each page of a count uses up the time of its request. The test can hold back the
+	 * pages after the first with an advisory lock.
+	 */
+	private static final String SLOW_PAGES = """
+			create or replace function slow_page() returns trigger language plpgsql as $$
+			begin
+			  if exists (select from workhorse.bulk_action_job where xmin <> xid(pg_current_xact_id())) then
+			    perform pg_advisory_xact_lock(4711);
+			  end if;
+			  perform pg_sleep(0.3);
+			  return null;
+			end $$;
+			create trigger slow_page before insert on workhorse.bulk_action_job execute function slow_page()""";
+
+	/**
+	 * Lets a node of 0.11.0 answer the counts whose number meets a condition. Like that
+	 * node, this one refuses a member that it does not know.
+	 */
+	private static final String OLDER_NODE = """
+			window.counts = 0;
+			const direct = fetch;
+			window.fetch = async (url, options) => {
+			  if (!options.body?.includes('page.countFrom') || !(%s)) {
+			    return direct(url, options);
+			  }
+			  const answer = await direct(url, { ...options, body: options.body.replace('countFrom', 'unknown') });
+			  return new Response((await answer.text()).replace('unknown', 'countFrom'), answer);
+			};""";
+
+	@RegisterExtension
+	static final PageFixture page = new PageFixture(Shop.class, "workhorse.worker.enabled=false");
+
+	private final JdbcTemplate jdbc = new JdbcTemplate(page.bean(DataSource.class));
+
+	@AfterEach
+	void emptyTheStore() {
+		BulkSlices.setJobsPerSlice(BulkSlices.DEFAULT_JOBS_PER_SLICE);
+		this.jdbc.execute("drop trigger if exists slow_page on workhorse.bulk_action_job");
+		List.of("job", "job_run", "job_outcome", "job_event", "bulk_action", "bulk_action_job")
+			.forEach((table) -> this.jdbc.update("delete from workhorse." + table));
+	}
+
+	@Test
+	void countShowsItsNumberAsItGrowsAndEndsWithAllJobs() throws Exception {
+		Browser browser = openLettersOfThreePages();
+		try (Connection gate = holdBackLaterPages()) {
+			browser.click("Run 60 again…");
+			browser.awaitText("Counting… 25 jobs so far.");
+			page.inspect("counting");
+			gate.rollback();
+		}
+		runAllAgain(browser);
+	}
+
+	@Test
+	void goingBackStopsTheCountAndLeavesNothing() throws Exception {
+		Browser browser = openLettersOfThreePages();
+		browser.run(OLDER_NODE.formatted("++counts < 0"));
+		try (Connection gate = holdBackLaterPages()) {
+			browser.click("Run 60 again…");
+			browser.awaitText("Counting… 25 jobs so far.");
+			browser.click("Go back");
+			Polling.await("the dialog to close").until(browser::text, (text) -> !text.contains("Counting…"));
+			gate.rollback();
+		}
+		Polling.await("the count to be discarded").until(() -> count("bulk_action") == 0);
+		assertThat(count("bulk_action_job")).isZero();
+		assertThat(browser.run("counts").asInt()).as("requests of the count").isEqualTo(2);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "true", "++counts % 2", "++counts > 1" })
+	void actionWorksWhileOlderNodesAnswer(String olderNodeAnswers) throws Exception {
+		Browser browser = openLettersOfThreePages();
+		browser.run(OLDER_NODE.formatted(olderNodeAnswers));
+		browser.click("Run 60 again…");
+		runAllAgain(browser);
+		Polling.await("both counts to be discarded").until(() -> count("bulk_action") == 0);
+		assertThat(browser.takeComplaints()).isNotEmpty().allMatch((complaint) -> complaint.contains("status of 400"));
+	}
+
+	@Test
+	void cappedNumbersAndTimesSaySo() throws Exception {
+		fail("mail", 10_001, "1 minute");
+		Browser browser = page.open("overview");
+		assertThat(browser.awaitText("10,000+ × mail failed")).contains("failed since at least");
+		assertThat(page.unfoldIssues()).contains("Run 10,000+ again…");
+		browser.awaitText("Failed 10,000+");
+		browser.click("Failed");
+		assertThat(browser.awaitText("Only the latest failures were read")).contains("Run 10,000+ again…",
+				"since at least", "Failed 10,000+");
+		page.inspect("failed-capped");
+	}
+
+	@Test
+	void olderFailuresOfAnotherTypeAreFoundAndRunAgain() throws Exception {
+		fail("invoice", 50, "1 hour");
+		fail("mail", 10_001, "1 minute");
+		Browser browser = page.open("failed?type=invoice");
+		assertThat(browser.awaitText("Older ones were not read.")).doesNotContain("No failed jobs");
+		page.inspect("failed-unread");
+		browser.click("Search all failed jobs");
+		browser.awaitText("50 jobs");
+		browser.click("Run again…");
+		browser.awaitText("Run 50 jobs again?");
+		page.completeBulkAction("Run 50 jobs again");
+		assertThat(this.jdbc.queryForList("select type from workhorse.job_run", String.class)).hasSize(50)
+			.containsOnly("invoice");
+	}
+
+	private Browser openLettersOfThreePages() throws Exception {
+		BulkSlices.setJobsPerSlice(1);
+		fail("mail", 60, "1 minute");
+		this.jdbc.execute(SLOW_PAGES);
+		Browser browser = page.open("failed");
+		browser.awaitText("Run 60 again…");
+		return browser;
+	}
+
+	private void runAllAgain(Browser browser) throws Exception {
+		browser.awaitText("Run 60 jobs again?");
+		page.confirm("Run 60 jobs again");
+		browser.awaitText("60 jobs retried.");
+		browser.click("Close");
+		assertThat(count("job_run")).isEqualTo(60);
+	}
+
+	private static Connection holdBackLaterPages() throws Exception {
+		Connection connection = page.bean(DataSource.class).getConnection();
+		connection.setAutoCommit(false);
+		try (Statement statement = connection.createStatement()) {
+			statement.execute("select pg_advisory_xact_lock(4711)");
+		}
+		return connection;
+	}
+
+	private void fail(String type, int jobs, String ago) {
+		this.jdbc.update(
+				"""
+						with job as (
+						  insert into workhorse.job (id, queue, type, payload, priority, options, created_at)
+						  select
+						    cast(lpad(to_hex(cast(extract(epoch from at) * 1000 as bigint)), 12, '0') || lpad(to_hex(n), 20, '0') as uuid),
+						    'default', ?, '1', 0, '{"maxAttempts": "1", "retryPolicy": "polynomial"}', at
+						  from generate_series(1, ?) as n, (select now() - cast(? as interval) as at) as moment
+						  returning id, created_at
+						)
+						insert into workhorse.job_outcome (job_id, state, attempt, finished_at, error)
+						select id, 'failed', 1, created_at, '{"type": "Busy"}' from job""",
+				type, jobs, ago);
+	}
+
+	private long count(String table) {
+		return this.jdbc.queryForObject("select count(*) from workhorse." + table, Long.class);
+	}
+
+	@SpringBootConfiguration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Shop {
+
+	}
+
+}
