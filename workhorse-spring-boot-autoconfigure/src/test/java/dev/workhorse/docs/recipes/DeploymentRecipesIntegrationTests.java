@@ -43,6 +43,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.jdbc.DataSourceBuilder;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -132,6 +134,14 @@ class DeploymentRecipesIntegrationTests {
 	void trainingRunNeedsNoDatabase() {
 		this.shop.configure(this.database.jdbcUrl("absent"))
 			.run(Recipe.of("schema.md", "Start without a database").block("bash"));
+		assertThat(this.directory.resolve("shop.jsa")).isNotEmptyFile();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "jdbc:postgresql://${DB_HOST}/${DB_NAME}",
+			"jdbc:postgresql://${DB_HOST}:${DB_PORT}/${DB_NAME}" })
+	void trainingRunNeedsNoValuesForThePlaceholdersOfItsUrl(String url) {
+		this.shop.configure(url).run(Recipe.of("schema.md", "Start without a database").block("bash"));
 		assertThat(this.directory.resolve("shop.jsa")).isNotEmptyFile();
 	}
 
