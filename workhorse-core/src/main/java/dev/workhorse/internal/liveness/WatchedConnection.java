@@ -33,7 +33,7 @@ final class WatchedConnection {
 	 */
 	void check(ServerSessions sessions) {
 		this.checked = true;
-		if (this.seenOnServer == null && sessions.direct() && sessions.pids().contains(this.pid)) {
+		if (this.seenOnServer == null && sessions.pids().contains(this.pid)) {
 			this.seenOnServer = sessions.serverStart();
 		}
 	}

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 
 import org.springframework.jdbc.support.JdbcUtils;
@@ -176,6 +178,37 @@ class WatchedConnectionsIntegrationTests {
 		}
 	}
 
+	// Behind Pgpool-II, a live connection can have the process id of a standby's session.
+	// Ending a session of the primary with that id looks the same as in this test.
+	@ParameterizedTest(name = "a standby has answered: {0}")
+	@ValueSource(booleans = { false, true })
+	void nothingIsLostUnderAUrlWhereAPoolerHasAnswered(boolean standby) throws SQLException {
+		Connection colliding = watch(this.url);
+		check();
+		check(throughAPooler(this.url, standby));
+		endSession(colliding);
+		assertThat(check()).isEmpty();
+		assertThat(check(onAnotherServer(sessions()))).isEmpty();
+	}
+
+	@Test
+	void connectionThatIsNewerThanAPoolersAnswerIsNotLostEither() throws SQLException {
+		check(throughAPooler(this.url, false));
+		Connection colliding = watch(this.url);
+		check();
+		endSession(colliding);
+		assertThat(check()).isEmpty();
+	}
+
+	@Test
+	void poolerUnderAnotherUrlHidesNoLoss() throws SQLException {
+		Connection dying = watch(this.url);
+		check();
+		check(throughAPooler(this.url + "&ApplicationName=other", false));
+		endSession(dying);
+		assertThat(check()).containsExactly(dying);
+	}
+
 	private Connection watch(String jdbcUrl) throws SQLException {
 		Connection connection = DriverManager.getConnection(jdbcUrl);
 		this.opened.add(connection);
@@ -203,6 +236,10 @@ class WatchedConnectionsIntegrationTests {
 
 	private static ServerSessions onAnotherServer(ServerSessions real) {
 		return new ServerSessions(real.url(), Instant.EPOCH, real.pids(), false, real.direct(), false);
+	}
+
+	private static ServerSessions throughAPooler(String url, boolean standby) {
+		return new ServerSessions(url, Instant.EPOCH, Set.of(), standby, false, false);
 	}
 
 	private static void endSession(Connection connection) throws SQLException {
