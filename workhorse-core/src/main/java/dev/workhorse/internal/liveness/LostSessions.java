@@ -142,9 +142,8 @@ public final class LostSessions extends Loop {
 
 	private void close(List<Connection> lost) throws SQLException {
 		if (!lost.isEmpty()) {
-			this.logger.info(
-					"Closing the connections whose sessions the database no longer has, as after a failover: {}",
-					lost.size());
+			this.logger.info("Closing the connections whose sessions the database no longer has, as after a failover, "
+					+ "or when a handler outlasts idle_in_transaction_session_timeout: {}", lost.size());
 		}
 		for (Connection connection : lost) {
 			// Use a thread for each, because closing a TLS socket can block.

@@ -98,6 +98,37 @@ class LostSessionsIntegrationTests {
 		assertThat(this.logs.containing(CLOSING)).isNotEmpty();
 	}
 
+	@Test
+	void logNamesTheIdleTimeoutThatAHandlerHasOutlasted() {
+		DataSource application = pool(1);
+		CountDownLatch idle = new CountDownLatch(1);
+		JdbcTemplate jdbc = new JdbcTemplate(application);
+		int pid = jdbc.queryForObject("select pg_backend_pid()", Integer.class);
+		Workhorse node = this.nodes.start(application, (builder) -> builder.workerDataSource(pool(5))
+			.handler(HandlerDefinition.of("book", String.class, (timeout, job) -> {
+				this.started.countDown();
+				idle.await();
+				jdbc.execute("set local idle_in_transaction_session_timeout = '%s'".formatted(timeout));
+				this.goOn.await();
+				return jdbc.queryForObject("select 1", Integer.class);
+			}).inTransaction().maxAttempts(1)));
+		UUID job = database.queue().enqueue("book", "1ms");
+		awaitHandler();
+		Loops.of(node).step(LostSessions.class);
+		idle.countDown();
+		Polling.await("the session's end")
+			.until(() -> database.jdbc().queryForList("select 1 from pg_stat_activity where pid = ?", pid).isEmpty());
+		Loops.of(node).step(LostSessions.class);
+		this.goOn.countDown();
+		assertThat(this.nodes.await(job, JobState.FAILED).errors()).singleElement()
+			.asString()
+			.contains("This connection has been closed");
+		assertThat(this.logs.containing(CLOSING)).singleElement()
+			.asString()
+			.contains("idle_in_transaction_session_timeout");
+		this.nodes.await(database.queue().enqueue("book", "1h"), JobState.SUCCEEDED);
+	}
+
 	// The sessions live on, or a pooler hides them, so only the manual's URL helps.
 	@ParameterizedTest(name = "behind PgBouncer: {0}")
 	@ValueSource(booleans = { false, true })
