@@ -7,7 +7,9 @@ import java.time.ZonedDateTime;
 import java.time.temporal.Temporal;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Date;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,14 @@ import org.jspecify.annotations.Nullable;
 final class RewrittenValues {
 
 	private int remaining = UnusualValues.MAX_VISITED_VALUES;
+
+	private int depth;
+
+	/**
+	 * The copies whose fields have been compared. An object that two fields share has a
+	 * copy for each, and only one of them may be rewritten.
+	 */
+	private final Set<Object> visitedCopies = Collections.newSetFromMap(new IdentityHashMap<>());
 
 	private final Set<Field> fields = new LinkedHashSet<>();
 
@@ -51,9 +61,16 @@ final class RewrittenValues {
 	 * @return whether they differ in anything but such fields
 	 */
 	private boolean compare(@Nullable Object given, @Nullable Object copy) {
-		if (given == null || copy == null || this.remaining-- <= 0) {
+		if (given == null || copy == null || this.remaining-- <= 0 || this.depth >= UnusualValues.MAX_DEPTH) {
 			return false;
 		}
+		this.depth++;
+		boolean differs = compareByKind(given, copy);
+		this.depth--;
+		return differs;
+	}
+
+	private boolean compareByKind(Object given, Object copy) {
 		if (given instanceof Map<?, ?> map && copy instanceof Map<?, ?> copied) {
 			return compareEntries(map, copied);
 		}
@@ -74,7 +91,9 @@ final class RewrittenValues {
 		if (given instanceof Collection || given.getClass() != copy.getClass()) {
 			return false;
 		}
-		compareFields(given, copy);
+		if (this.visitedCopies.add(copy)) {
+			compareFields(given, copy);
+		}
 		return isOtherTimeOrText(given, copy);
 	}
 

@@ -30,6 +30,11 @@ final class UnusualValues {
 	/** The max number of values that are visited inside one payload. */
 	static final int MAX_VISITED_VALUES = 1_000;
 
+	/**
+	 * Deeper values are not visited, because the caller's thread may have a small stack.
+	 */
+	static final int MAX_DEPTH = 64;
+
 	/** Further payloads of a class are not visited, so that they cost nothing. */
 	private static final int MAX_PAYLOADS_PER_CLASS = 1_000;
 
@@ -108,10 +113,18 @@ final class UnusualValues {
 
 		private final Set<Object> samples = Collections.newSetFromMap(new IdentityHashMap<>());
 
+		/**
+		 * The objects whose fields have been visited. A shared number or list is still
+		 * sampled for each field that has it, because each may be written in its own way.
+		 */
+		private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+
 		private int remaining = MAX_VISITED_VALUES;
 
+		private int depth;
+
 		void visit(@Nullable Member member, @Nullable Object value, boolean inMap) {
-			if (this.remaining-- <= 0 || (member != null && mayLoadLazily(value))) {
+			if (this.remaining-- <= 0 || this.depth >= MAX_DEPTH || (member != null && mayLoadLazily(value))) {
 				return;
 			}
 			if (value != null && isJackson3Node(value)) {
@@ -124,6 +137,12 @@ final class UnusualValues {
 			else {
 				sampleLooseValue(value, inMap);
 			}
+			this.depth++;
+			visitParts(member, value);
+			this.depth--;
+		}
+
+		private void visitParts(@Nullable Member member, @Nullable Object value) {
 			if (value instanceof Map<?, ?> map) {
 				visitAll(member, map.values(), true);
 			}
@@ -136,7 +155,7 @@ final class UnusualValues {
 			else if (value instanceof Optional<?> content) {
 				visitAll(member, content.stream().toList(), false);
 			}
-			else if (value != null && !LostProperties.isScalar(value)) {
+			else if (value != null && !LostProperties.isScalar(value) && this.visited.add(value)) {
 				visitFields(value, (member != null) ? member.sample() : null);
 			}
 		}
