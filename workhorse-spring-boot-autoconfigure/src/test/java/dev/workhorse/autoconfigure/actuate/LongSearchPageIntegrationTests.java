@@ -2,6 +2,7 @@ package dev.workhorse.autoconfigure.actuate;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 import dev.workhorse.EnqueueOptions;
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
@@ -178,6 +181,33 @@ class LongSearchPageIntegrationTests {
 		awaitAddress("concurrencyKey=initech");
 		page.open("jobs?ids=" + masked).click("hidden");
 		assertThat(browser.awaitText("2 jobs found")).contains("letter").doesNotContain("secret");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "umbrella", "hooli-international-holdings-of-the-northern-hemisphere" })
+	void rowNamesItsCustomerOnce(String customer) throws Exception {
+		UUID job = this.queue.enqueue("parcel", Map.of("buyer", customer, "item", "kettle"),
+				LATER.concurrencyKey(customer));
+		assertThat(facts("jobs?ids=" + job)).containsOnlyOnce(customer.substring(0, 8))
+			.contains("for " + customer, "item kettle");
+	}
+
+	@Test
+	void rowSaysWhereTheTextMatchesAlthoughTheValueIsItsCustomer() throws Exception {
+		UUID job = this.queue.enqueue("parcel", Map.of("buyer", "wonka"), LATER.concurrencyKey("wonka"));
+		assertThat(facts("jobs?q=wonka&ids=" + job)).containsOnlyOnce("wonka").contains(" matches");
+	}
+
+	@Test
+	void rowKeepsAValueThatOnlyBeginsLikeItsCustomer() throws Exception {
+		UUID job = this.queue.enqueue("parcel", Map.of("brand", "stark"), LATER.concurrencyKey("stark-ltd"));
+		assertThat(facts("jobs?ids=" + job)).contains("for stark-ltd", "brand stark");
+	}
+
+	private static String facts(String view) throws Exception {
+		Browser browser = page.open(view);
+		browser.awaitText("1 job found");
+		return browser.run("document.querySelector('.job-facts').innerText").asText();
 	}
 
 	@Test

@@ -224,7 +224,8 @@ class WorkhorsePageIntegrationTests {
 		UUID job = this.queue.enqueue("durable", null);
 		TestJobStore.awaitState(shop, job, JobState.WAITING);
 		browser.open(address(shop, "job/" + job));
-		assertThat(browser.awaitText("Steps")).contains("first", "checkpoint", "done", "nap", "sleep", "waiting");
+		assertThat(browser.awaitText("Steps")).contains("first\tstep", "done", "nap\tsleep", "waiting")
+			.doesNotContain("checkpoint");
 	}
 
 	@Test

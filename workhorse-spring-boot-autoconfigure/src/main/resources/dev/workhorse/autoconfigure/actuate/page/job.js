@@ -195,7 +195,7 @@ const Key = ({ jobId, scope, preview, mode, expiresAt }) => html`
 function Steps({ steps, spawned, capped }) {
   const columns = [
     { name: 'step', kind: 'main', cell: ({ name, jobId }) => (jobId ? html`<${JobLink} id=${jobId}>${name}<//>` : name) },
-    { name: 'kind', cell: ({ kind }) => kind },
+    { name: 'kind', cell: ({ kind }) => (kind === 'checkpoint' ? 'step' : kind) },
     { name: 'state', cell: ({ state, jobId }) => html`<${State} state=${state} holds=${spawned.find(({ id }) => id === jobId)?.holds} />` },
     { name: 'at', kind: 'number', cell: ({ at }) => html`<${Time} at=${at} />` },
   ];
