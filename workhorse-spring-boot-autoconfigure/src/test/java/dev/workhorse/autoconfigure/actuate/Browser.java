@@ -229,6 +229,31 @@ final class Browser implements AutoCloseable {
 	}
 
 	/**
+	 * Give the open dialog a reason, and click its button.
+	 */
+	void confirm(String button, String reason) throws Exception {
+		fill("Reason", reason);
+		click(button);
+	}
+
+	/**
+	 * Wait until an action has ended.
+	 * @return the message about it
+	 */
+	String awaitMessage() {
+		return Polling.await("the action's result")
+			.until(() -> run("document.querySelector('.message').textContent").asText(),
+					(message) -> !message.isEmpty() && !message.startsWith("Working"));
+	}
+
+	/**
+	 * Forget the session's cookie, as if the session had expired.
+	 */
+	void endSession() throws Exception {
+		call("Network.clearBrowserCookies", Map.of());
+	}
+
+	/**
 	 * Assert that axe-core finds nothing in the page as it is now.
 	 */
 	void assertAccessible() throws Exception {

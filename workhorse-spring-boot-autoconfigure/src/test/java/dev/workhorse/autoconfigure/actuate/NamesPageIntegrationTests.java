@@ -153,18 +153,18 @@ class NamesPageIntegrationTests {
 		open("jobs");
 		browser.click("New job…");
 		browser.fill("Payload", "2");
-		confirm("Start the job");
+		browser.confirm("Start the job", "ticket 4711");
 		browser.awaitText("The job was started.");
 		UUID job = StartableShop.ids(jobs).get(0);
 		assertThat(TestJobStore.awaitState(shop, job, JobState.WAITING).type()).isEqualTo(AWKWARD);
 		open("job/" + job);
 		browser.click("Answer…");
 		browser.fill("Answer", "7");
-		confirm("Send the answer");
+		browser.confirm("Send the answer", "ticket 4711");
 		browser.awaitText("The answer was sent.");
 		assertThat(TestJobStore.awaitState(shop, job, JobState.SUCCEEDED).result()).isEqualTo("7");
 		browser.click("Copy…");
-		confirm("Start the copy");
+		browser.confirm("Start the copy", "ticket 4711");
 		UUID copy = Polling.await("the copy").until(() -> StartableShop.ids(jobs).get(0), (id) -> !id.equals(job));
 		assertThat(jobs.find(copy).orElseThrow().type()).isEqualTo(AWKWARD);
 	}
@@ -212,15 +212,8 @@ class NamesPageIntegrationTests {
 	 */
 	private static String act(String button) throws Exception {
 		browser.click(button + "…");
-		confirm(button);
-		return Polling.await("the result")
-			.until(() -> browser.run("document.querySelector('.message').textContent").asText(),
-					(message) -> !message.isEmpty() && !message.startsWith("Working"));
-	}
-
-	private static void confirm(String button) throws Exception {
-		browser.fill("Reason", "ticket 4711");
-		browser.click(button);
+		browser.confirm(button, "ticket 4711");
+		return browser.awaitMessage();
 	}
 
 	/**

@@ -1,7 +1,5 @@
 package dev.workhorse.autoconfigure.actuate;
 
-import java.util.Map;
-
 import dev.workhorse.testsupport.Polling;
 import org.jspecify.annotations.NullMarked;
 
@@ -25,8 +23,6 @@ final class StaleToken {
 			}
 			true""";
 
-	private static final String WORKING = "Working…";
-
 	private StaleToken() {
 	}
 
@@ -39,14 +35,11 @@ final class StaleToken {
 		browser.run(HOLD_NEXT_TOKEN);
 		browser.click("Cancel…");
 		Polling.await("the dialog's token").until(() -> browser.run("'releaseToken' in window").asBoolean());
-		browser.call("Network.clearBrowserCookies", Map.of());
-		browser.fill("Reason", "ordered twice");
-		browser.click("Cancel the job");
-		browser.awaitText(WORKING);
+		browser.endSession();
+		browser.confirm("Cancel the job", "ordered twice");
+		browser.awaitText("Working…");
 		browser.run("releaseToken()");
-		return Polling.await("the action's result")
-			.until(() -> browser.run("document.querySelector('.message').innerText").asText(),
-					(message) -> !message.contains(WORKING));
+		return browser.awaitMessage();
 	}
 
 }

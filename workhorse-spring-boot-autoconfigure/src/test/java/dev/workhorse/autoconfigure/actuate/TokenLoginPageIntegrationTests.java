@@ -1,6 +1,5 @@
 package dev.workhorse.autoconfigure.actuate;
 
-import java.util.Map;
 import java.util.UUID;
 
 import dev.workhorse.docs.TokenShop;
@@ -36,7 +35,7 @@ class TokenLoginPageIntegrationTests {
 	void openBrowser() throws Exception {
 		this.browser = Browser.shared();
 		this.browser.look(1280, 900, false);
-		endSession();
+		this.browser.endSession();
 	}
 
 	@AfterEach
@@ -54,7 +53,7 @@ class TokenLoginPageIntegrationTests {
 			assertThat(this.browser.awaitText("What happened")).contains("You have read-only access")
 				.doesNotContain("Cancel…");
 
-			endSession();
+			this.browser.endSession();
 			this.browser.awaitText(SIGNED_OUT);
 			this.browser.assertAccessible();
 			this.browser.screenshot("signed-out-1280");
@@ -66,7 +65,7 @@ class TokenLoginPageIntegrationTests {
 
 			this.browser.click("Cancel…");
 			assertThat(this.browser.awaitText("Recorded in the timeline as grace")).doesNotContain("Your name");
-			confirm();
+			this.browser.confirm("Cancel the job", "ordered twice");
 			this.browser.awaitText("The job was cancelled.");
 			this.browser.awaitText("by grace: ordered twice");
 			this.browser.screenshot("signed-in-1280");
@@ -84,8 +83,8 @@ class TokenLoginPageIntegrationTests {
 			this.browser.click("Cancel…");
 			this.browser.awaitText("Cancel the job?");
 			countRequests();
-			endSession();
-			confirm();
+			this.browser.endSession();
+			this.browser.confirm("Cancel the job", "ordered twice");
 			assertThat(this.browser.awaitText("Showing data from")).contains(SIGNED_OUT)
 				.doesNotContain("not responding");
 			assertThat(this.browser.run("document.querySelector('.message').innerText").asText()).contains(SIGNED_OUT);
@@ -162,7 +161,7 @@ class TokenLoginPageIntegrationTests {
 			this.browser.click("Cancel…");
 			this.browser.fill("Your name", "ada");
 			this.browser.screenshot("forwarded-1280");
-			confirm();
+			this.browser.confirm("Cancel the job", "ordered twice");
 			this.browser.awaitText("The job was cancelled.");
 			assertThat(shop.actor(job)).isEqualTo("ada");
 		}
@@ -175,7 +174,7 @@ class TokenLoginPageIntegrationTests {
 			this.browser.awaitText("What happened");
 			cancelBeforeAnyTokenArrives(shop);
 
-			endSession();
+			this.browser.endSession();
 			cancelBeforeAnyTokenArrives(shop);
 		}
 	}
@@ -189,7 +188,7 @@ class TokenLoginPageIntegrationTests {
 		this.browser.click("Cancel…");
 		Polling.await("the dialog's request for a token").until(() -> this.browser.run("held.length").asInt() > 0);
 		this.browser.fill("Your name", "ada");
-		confirm();
+		this.browser.confirm("Cancel the job", "ordered twice");
 		this.browser.run("releaseTokenRequests()");
 		this.browser.awaitText("by ada: ordered twice");
 		// It would be refused if the test ended the session first.
@@ -239,11 +238,6 @@ class TokenLoginPageIntegrationTests {
 				true""");
 	}
 
-	private void confirm() throws Exception {
-		this.browser.fill("Reason", "ordered twice");
-		this.browser.click("Cancel the job");
-	}
-
 	private void countRequests() throws Exception {
 		this.browser.run("""
 				window.requests = 0;
@@ -253,10 +247,6 @@ class TokenLoginPageIntegrationTests {
 				  return send(...request).finally(() => requests--);
 				};
 				true""");
-	}
-
-	private void endSession() throws Exception {
-		this.browser.call("Network.clearBrowserCookies", Map.of());
 	}
 
 	/**
