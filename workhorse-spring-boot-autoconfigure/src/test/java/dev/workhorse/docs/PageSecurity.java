@@ -19,8 +19,12 @@ class PageSecurity {
 				.hasAnyRole("SUPPORT", "OPS");
 			requests.requestMatchers(EndpointRequest.to("workhorse")).hasRole("OPS");
 			requests.requestMatchers(EndpointRequest.to("health")).permitAll();
+			// the payment provider cannot sign in, so verify its signature instead
+			requests.requestMatchers(HttpMethod.POST, "/payments").permitAll();
+			requests.requestMatchers("/error").permitAll();
 			requests.anyRequest().authenticated();
 		});
+		http.csrf((csrf) -> csrf.ignoringRequestMatchers("/payments"));
 		return http.formLogin(Customizer.withDefaults()).build();
 	}
 

@@ -1,8 +1,15 @@
 package dev.workhorse.docs;
 
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 
+import dev.workhorse.JobKey;
+import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.SecurityOnRequest;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.testsupport.Kind;
@@ -26,6 +33,9 @@ import org.springframework.security.config.Customizer;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.web.access.WebInvocationPrivilegeEvaluator;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.context.WebApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -67,6 +77,29 @@ class PageSecurityDocsIntegrationTests {
 		}
 	}
 
+	@Test
+	void webhookOfTheGuideAnswersItsSenderInsteadOfShowingTheLogin() throws Exception {
+		try (ConfigurableApplicationContext context = start("/actuator", Webhook.class)) {
+			URI webhook = URI.create("http://localhost:%s/payments"
+				.formatted(context.getEnvironment().getProperty("local.server.port")));
+			HttpResponse<String> accepted = send(webhook, "POST", "{\"paymentId\": \"pay_81\"}");
+			assertThat(accepted.statusCode()).isEqualTo(200);
+			assertThat(TestJobStore.find(context, UUID.fromString(accepted.body().replace("\"", "")))).isPresent();
+			assertThat(send(webhook, "POST", "{").statusCode()).as("malformed").isEqualTo(400);
+			assertThat(send(webhook, "POST", "{\"paymentId\": \"\"}").statusCode()).as("failing").isEqualTo(500);
+			assertThat(send(webhook, "GET", "").statusCode()).as("another method").isEqualTo(302);
+			assertThat(send(webhook.resolve("/actuator/workhorse"), "GET", "").statusCode()).isEqualTo(302);
+		}
+	}
+
+	private static HttpResponse<String> send(URI address, String method, String json) throws Exception {
+		HttpRequest request = HttpRequest.newBuilder(address)
+			.header("Content-Type", "application/json")
+			.method(method, HttpRequest.BodyPublishers.ofString(json))
+			.build();
+		return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+	}
+
 	private static ConfigurableApplicationContext start(String base, Class<?>... sources) {
 		return new SpringApplicationBuilder(Application.class).sources(sources)
 			.properties(TestJobStore.properties(database))
@@ -89,6 +122,28 @@ class PageSecurityDocsIntegrationTests {
 	@Import(PageSecurity.class)
 	static class Application {
 
+	}
+
+	/**
+	 * The mapping of the guide's {@code PaymentWebhook}, which is in another module.
+	 */
+	@RestController
+	static class Webhook {
+
+		private final Queue queue;
+
+		Webhook(Queue queue) {
+			this.queue = queue;
+		}
+
+		@PostMapping("/payments")
+		UUID receive(@RequestBody Payment payment) {
+			return this.queue.enqueue("payment.book", payment);
+		}
+
+	}
+
+	record Payment(@JobKey String paymentId) {
 	}
 
 	static class HttpBasic {
