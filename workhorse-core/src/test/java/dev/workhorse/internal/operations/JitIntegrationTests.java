@@ -1,14 +1,18 @@
 package dev.workhorse.internal.operations;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
+import dev.workhorse.internal.recurring.TroubledSchedules;
+import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.UnhandledType;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.workflow.Workflows;
 import org.junit.jupiter.api.BeforeAll;
@@ -99,6 +103,28 @@ class JitIntegrationTests {
 			hideFromJit("job_run");
 			assertThat(database.jobs().countAwaitingRetry()).containsEntry("default", 1L);
 			assertThat(database.jobs().retryingByError().items()).hasSize(1);
+		});
+	}
+
+	@Test
+	void countsAndTroubledSchedulesAreReadWithoutJit() {
+		database.transaction().executeWithoutResult((status) -> {
+			status.setRollbackOnly();
+			database.queue().enqueue("counted", 1, EnqueueOptions.idempotencyKey("counted").queue("counted"));
+			database.jdbc()
+				.update("""
+						insert into workhorse.recurring_job
+						  (name, type, queue, payload, priority, options, every_s, zone, overlap, catch_up, next_at)
+						values ('report', 'report', 'default', '1', 0, '{}', 60, 'UTC', false, true, now() - interval '1 hour')
+						""");
+			database.jdbc().execute("set local jit = on");
+			hideFromJit("recurring_job");
+			assertThat(TroubledSchedules.find(new CallerTransaction(database.dataSource(), "workhorse"), List.of(), 10))
+				.hasSize(1);
+			hideFromJit("job_run");
+			assertThat(database.jobs().unhandledTypes()).extracting(UnhandledType::type).contains("counted");
+			assertThat(database.jobs().statistics(Duration.ZERO).oldestReady()).containsKey("counted");
+			assertThat(database.jdbc().queryForObject("show jit", String.class)).isEqualTo("on");
 		});
 	}
 

@@ -48,12 +48,13 @@ class StoreReportIntegrationTests {
 		workhorse.stop(Duration.ZERO);
 	}
 
+	// One of them turns JIT off for the counts.
 	@Test
-	void quietStoreTakesThreeStatements() {
+	void quietStoreTakesFourStatements() {
 		workhorse.inStore("globex", () -> StoreReport.read(workhorse));
 		counter.reset();
 		workhorse.inStore("globex", () -> StoreReport.read(workhorse));
-		assertThat(counter.sql()).hasSize(3);
+		assertThat(counter.sql()).hasSize(4);
 	}
 
 	@Test
