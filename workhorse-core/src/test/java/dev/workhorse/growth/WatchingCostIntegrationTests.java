@@ -3,18 +3,21 @@ package dev.workhorse.growth;
 import java.time.Instant;
 import java.util.List;
 
+import dev.workhorse.EnqueueOptions;
 import dev.workhorse.internal.operations.query.FailingTypes;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueuePart;
+import dev.workhorse.operations.UnhandledType;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 /**
  * Checks the cost of the issues and counts beside a backlog while a key is paused, with
@@ -109,6 +112,23 @@ class WatchingCostIntegrationTests extends AbstractGrowthTests {
 		assertThat(this.jobs.oldestReady()).containsEntry("default", oldest);
 		sql("update workhorse.job_run set priority = 1 where run_at > cast(? as timestamptz)", oldest.toString());
 		assertThat(this.jobs.oldestReady()).containsEntry("default", oldest);
+	}
+
+	@Test
+	void jobWithoutAHandlerIsNamedBesideTheBacklogOfAnotherQueue() {
+		seedBacklog(Jobs.COUNT_LIMIT, "null");
+		EnqueueOptions.Schedulable other = EnqueueOptions.defaults().queue("other");
+		this.node.queue().enqueue("unknown", "x", other);
+		assertThat(this.jobs.issues().items()).filteredOn(Issue::kind, "unhandled")
+			.extracting(Issue::queue, Issue::type, Issue::jobs)
+			.containsExactly(tuple("other", "unknown", 1L));
+
+		this.node.queue().enqueue("paused", "x", other.concurrencyKey("acme"));
+		this.jobs.partPauses().pause(QueuePart.ofKey("other", "acme"), ADA);
+		assertThat(this.jobs.unhandledTypes()).containsExactly(new UnhandledType("other", "unknown", 1));
+
+		sql("update workhorse.worker set types = '{}'");
+		assertThat(this.jobs.unhandledTypes()).contains(new UnhandledType("default", "work", Jobs.COUNT_LIMIT));
 	}
 
 	private void look() {

@@ -1,12 +1,13 @@
--- Counts the ready jobs that no live node can run, by queue and type. It scans up to :max_rows jobs.
+-- Counts the ready jobs that no live node can run, by queue and type. It scans up to :max_rows jobs. If there are
+-- more, it also reads the next 100 jobs of up to 1,000 queues, so that the backlog of one queue hides no other queue.
 -- Jobs of a paused type or key are left out.
 -- Locks: none.
 -- Indexes: job_run_ready_idx, part_pause_end_idx; it scans worker, which is small.
-with pause as materialized (
+with recursive pause as materialized (
   \ir partly-paused-queues.part.sql
   limit 1
 ),
-ready as materialized (
+counted as materialized (
   select scanned.queue, scanned.type, count(*) as jobs
   from (
     select job_run.queue, job_run.type
@@ -17,6 +18,32 @@ ready as materialized (
   group by scanned.queue, scanned.type
   union all
   select * from workhorse.count_unpaused_jobs(:max_rows) where (select true from pause)
+),
+head (queue, row_no) as (
+  select cast('' as text), 0 where (select sum(counted.jobs) from counted) >= :max_rows
+  union all
+  select next.queue, head.row_no + 1
+  from head
+  cross join lateral (
+    select job_run.queue
+    from workhorse.job_run
+    where job_run.state = 'ready' and job_run.queue > head.queue
+    order by job_run.queue
+    limit 1
+  ) as next
+  where head.row_no < 1000
+),
+sampled as (
+  select run.queue, run.type, count(*) as jobs
+  from (select head.queue, job.* from head cross join lateral workhorse.unparked_jobs(head.queue, 100) as job) as run
+  where not
+    \ir ../../worker/pause/job-is-paused.part.sql
+  group by run.queue, run.type
+),
+ready as materialized (
+  select found.queue, found.type, max(found.jobs) as jobs
+  from (select * from counted union all select * from sampled) as found
+  group by found.queue, found.type
 )
 select ready.queue, ready.type, ready.jobs
 from ready
