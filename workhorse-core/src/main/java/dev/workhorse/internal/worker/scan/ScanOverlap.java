@@ -73,7 +73,16 @@ public final class ScanOverlap {
 	 * @param scan is given the time from which to read
 	 */
 	public <T> T scan(Function<Instant, T> scan) {
-		Instant since = begin(Duration.ZERO);
+		return scan(Duration.ZERO, scan);
+	}
+
+	/**
+	 * Run a scan of an index that is costly to read from its start.
+	 * @param minFullScanInterval the minimum time between two scans from the start
+	 * @param scan is given the time from which to read
+	 */
+	public <T> T scan(Duration minFullScanInterval, Function<Instant, T> scan) {
+		Instant since = begin(minFullScanInterval);
 		try {
 			return scan.apply(since);
 		}

@@ -1,7 +1,8 @@
 -- A subquery (queue, type, due_at) for work that was due before overdue.at, but that no node has made ready yet: due
 -- jobs, jobs with an expired lease, undispatched events, and waiting jobs that should have been woken. Reads up to
 -- :max_scanned rows of each kind.
--- Expects overdue (at), with one row.
+-- Expects overdue (at, backlog_queues, backlogs_reached), with one row. It skips the jobs of each of backlog_queues
+-- that are due since its time in backlogs_reached.
 -- Jobs of a paused type or key are left out, unless the scan is full. Then other jobs may be due behind them.
 select queue, type, run_at as due_at
 from (
@@ -10,6 +11,9 @@ from (
     select queue, type, concurrency_key, run_at
     from workhorse.job_run
     where state in ('scheduled', 'waiting') and after_id is null and run_at < (select overdue.at from overdue)
+      and (
+        run_at >= (select backlogs_reached from overdue)[array_position((select backlog_queues from overdue), queue)]
+      ) is not true
     order by run_at
     limit :max_scanned
   ) as first_due

@@ -7,7 +7,8 @@
 -- follow_up_noted_idx, link_notice_noted_idx, job_waiter_check_idx, job_waiter_watched_idx, job_link_pk,
 -- job_outcome_pk, recurring_job_next_idx.
 with overdue as materialized (
-  select workhorse.clock() as at
+  select
+    workhorse.clock() as at, cast(null as text[]) as backlog_queues, cast(null as timestamptz[]) as backlogs_reached
 )
 select queue, to_json(min(due_at)) #>> '{}' as ready_since
 from (

@@ -94,13 +94,18 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "promoted", "recovered", "resumed" })
+	@ValueSource(strings = { "promoted", "promoted past a backlog", "recovered", "resumed" })
 	void claimsGoBackForJobsThatAppearBehindTheirCursor(String cause) {
 		this.snapshot.updateDatabaseTime(NOW);
 		this.snapshot.updateDeadIndexEntries(100_000_000);
 		step(this.dispatcher);
 		switch (cause) {
 			case "promoted" -> job("state = 'scheduled', run_at = ?", at(-900));
+			case "promoted past a backlog" -> {
+				jobs(1_000, "state = 'scheduled', run_at = '%s'".formatted(at(-999)));
+				execute("update workhorse.job_run set queue = 'flood'");
+				job("state = 'scheduled', run_at = ?", at(-900));
+			}
 			case "recovered" -> running("run_at = ?, lease_until = ?", at(-900), at(-1));
 			default -> {
 				job("run_at = ?", at(-900));
