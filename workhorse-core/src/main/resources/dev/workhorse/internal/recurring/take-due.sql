@@ -3,6 +3,7 @@
 -- those that an operator asked to run now. With :ahead_ms, it looks that far ahead, and takes only those that have no
 -- unfinished job.
 -- A due recurring job is left for a later call:
+-- - if its queue is one of :skipped_queues;
 -- - if it changed after the statement began, because its last job may be invisible to this snapshot;
 -- - if its last job has an expired lease, until that lease is recovered;
 -- - if no live node handles its type and it does not catch up on missed runs, until it is :late_ms late.
@@ -37,6 +38,7 @@ locked as materialized (
       select seen.xmin from workhorse.recurring_job as seen where seen.name = recurring_job.name
     )
     and (recurring_job.declared_by is null or recurring_job.name = any (:declared))
+    and recurring_job.queue <> all (:skipped_queues)
     and recurring_job.zone <> all (:unknown_zones)
     and (recurring_job.run_now is not null or not :only_asked)
     and (

@@ -166,6 +166,7 @@ class TakeDueIntegrationTests extends AbstractStatementTests {
 		return statement("recurring/take-due").with("ahead_ms", 0)
 			.with("declared", List.of())
 			.with("unknown_zones", List.of())
+			.with("skipped_queues", List.of())
 			.with("only_asked", false)
 			.with("late_ms", 60_000)
 			.with("max_rows", 10)
