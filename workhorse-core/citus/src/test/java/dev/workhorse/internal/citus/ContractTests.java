@@ -38,6 +38,8 @@ import org.junit.platform.suite.api.Suite;
 		name = "failureJobAndRedriveKeepTheKeyOfTheirOriginal")
 @SelectMethod(typeName = "dev.workhorse.internal.operations.attention.IssueWatchIntegrationTests",
 		name = "issuesOfTheApiStayLive")
+@SelectMethod(typeName = "dev.workhorse.internal.worker.poll.DueBacklogIntegrationTests",
+		name = "backlogsHaveStalledOnlyWhileNoNodeMakesThemReady")
 class ContractTests {
 
 }
