@@ -208,11 +208,17 @@ class DueBacklogIntegrationTests {
 	@Test
 	@Tag(Kind.EXHAUSTIVE)
 	void urgentBacklogDoesNotMakeTheRestOfItsQueueSeemStalled() {
-		schedule(1_000, "flood", "-300");
+		schedule(1_000, "flood", "-200");
 		setAll("priority = 1");
-		schedule(3_000, "flood", "-600");
-		this.loops.poll();
-		assertThat(ready("flood")).isEqualTo(2_000);
+		schedule(1_000, "flood", "-300");
+		setAll("priority = priority + 1");
+		schedule(1_001, "flood", "-500");
+		schedule(3_000, "first", "-600");
+		for (int poll = 0; poll < 3; poll++) {
+			pass(5);
+			this.loops.poll();
+		}
+		assertThat(ready("flood")).isEqualTo(3_000);
 		assertThat(stalled()).isEmpty();
 	}
 
