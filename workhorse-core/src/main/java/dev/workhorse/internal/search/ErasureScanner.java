@@ -3,7 +3,8 @@ package dev.workhorse.internal.search;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.Predicate;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.link.LinkQueries;
@@ -27,9 +28,10 @@ public final class ErasureScanner {
 	 * Find the jobs for an erasure, and pass them on like
 	 * {@link JobScanner#readPagesOfMatches}.
 	 */
-	public @Nullable String readPages(JobSearch search, @Nullable String after, Predicate<Page> pages) {
-		return this.scanner.readPagesOfMatches(search, JobScanner.Source.ALL, after,
-				(found) -> pages.test(partition(search, found)));
+	public @Nullable String readPages(JobSearch search, @Nullable String after, BooleanSupplier timeIsUp,
+			Consumer<Page> pages) {
+		return this.scanner.readPagesOfMatches(search, JobScanner.Source.ALL, after, timeIsUp,
+				(found) -> pages.accept(partition(search, found)));
 	}
 
 	private Page partition(JobSearch search, List<UUID> found) {

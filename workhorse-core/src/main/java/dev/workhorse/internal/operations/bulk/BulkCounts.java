@@ -81,7 +81,7 @@ public final class BulkCounts {
 
 	JobSource jobsMatching(BulkAction.Kind kind, JobSearch search) {
 		JobScanner.Source source = (actsOnDeadLetters(kind)) ? JobScanner.Source.DEAD_LETTERS : JobScanner.Source.LIVE;
-		return (after, pages) -> this.scanner.readPagesOfMatches(search, source, after, pages);
+		return (after, timeIsUp, pages) -> this.scanner.readPagesOfMatches(search, source, after, timeIsUp, pages);
 	}
 
 	private Plan plan(BulkAction request, JobSearch search) {
@@ -155,10 +155,9 @@ public final class BulkCounts {
 	private CountPosition advance(Plan plan, PreparedAction action, CountPosition position, BooleanSupplier timeIsUp) {
 		if (position.stage() == Stage.SELECT) {
 			AtomicLong found = new AtomicLong();
-			String next = plan.jobs().apply(action).readPages(position.after(), (ids) -> {
+			String next = plan.jobs().apply(action).readPages(position.after(), timeIsUp, (ids) -> {
 				found.addAndGet(ids.size());
 				this.selection.addEligibleJobs(action, ids, plan.name());
-				return !timeIsUp.getAsBoolean();
 			});
 			return position.plusFound(found.get()).advanceTo(next, Stage.ORDER);
 		}

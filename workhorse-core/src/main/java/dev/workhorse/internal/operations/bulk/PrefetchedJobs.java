@@ -41,9 +41,9 @@ final class PrefetchedJobs {
 	 */
 	JobSource afterNodesHaveReported(JobSource jobs, PreparedAction abort) {
 		Instant startedBy = Objects.requireNonNull(abort.runAt());
-		return (after, pages) -> jobs.readPages(after, (ids) -> {
+		return (after, timeIsUp, pages) -> jobs.readPages(after, timeIsUp, (ids) -> {
 			awaitReports(ids, startedBy);
-			return pages.test(ids);
+			pages.accept(ids);
 		});
 	}
 

@@ -90,10 +90,7 @@ class LetterSelectionIntegrationTests {
 		List<UUID> selected = new ArrayList<>();
 		String after = null;
 		do {
-			after = letters.readPages(after, (page) -> {
-				selected.addAll(page);
-				return this.random.nextBoolean();
-			});
+			after = letters.readPages(after, this.random::nextBoolean, selected::addAll);
 		}
 		while (after != null);
 		return selected;

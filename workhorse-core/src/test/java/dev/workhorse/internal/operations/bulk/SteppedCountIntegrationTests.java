@@ -88,16 +88,14 @@ class SteppedCountIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void membersOfALargeGroupAreCountedAsInOneCall() {
+	void membersOfAGroupAreReadInOneRequest() {
 		UUID callback = this.workflows
 			.enqueueGroup(new EnqueueRequest("call", "callback"),
 					Collections.nCopies(MANY, new EnqueueRequest("work", "member", LATER)))
 			.jobId();
 		SteppedCount count = SteppedCount.begin(this.node, BulkAction.cancel(), JobSearch.all().membersOf(callback));
-		assertThat(count.latest().action().total()).isEqualTo(10_000);
-		BulkProgress stepped = count.finish();
-		assertThat(List.of(stepped.total(), stepped.ineligible())).containsExactly((long) MANY, 0L);
-		assertThat(stepped.consequences()).map(Consequence::toString).containsExactly("1 started [call]");
+		assertThat(count.latest().action().total()).isEqualTo(MANY);
+		assertThat(count.finish().consequences()).map(Consequence::toString).containsExactly("1 started [call]");
 	}
 
 	@Test
@@ -198,9 +196,9 @@ class SteppedCountIntegrationTests extends AbstractStoreTests {
 	@Test
 	void pageOfADiscardedCountIsNotStored() {
 		UUID job = enqueue("work", LATER);
-		JobSource discardedMeanwhile = (after, pages) -> {
+		JobSource discardedMeanwhile = (after, timeIsUp, pages) -> {
 			database.jdbc().update("delete from workhorse.bulk_action");
-			pages.test(List.of(job));
+			pages.accept(List.of(job));
 			return null;
 		};
 		assertRefused(() -> SteppedCount.countsOf(this.node).count(BulkAction.cancel(), discardedMeanwhile));
