@@ -101,7 +101,7 @@ class InvalidJobKeyIntegrationTests {
 	static class Ledger {
 
 		@DurableEventListener(id = "ledger")
-		void record(Booking booking) {
+		void book(Booking booking) {
 		}
 
 	}
