@@ -3,19 +3,27 @@ package dev.workhorse.autoconfigure.internal.connection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.UUID;
 import java.util.function.Consumer;
 
 import javax.sql.DataSource;
 
+import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
+import dev.workhorse.RetryPolicy;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
+import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.OwnPostgresServer;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
+import dev.workhorse.testsupport.TcpProxy;
 import org.apache.commons.dbcp2.BasicDataSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -70,6 +78,35 @@ class OtherPoolsIntegrationTests {
 				(worker) -> assertThat(worker).isInstanceOf(BasicDataSource.class));
 	}
 
+	// The advice of docs/operating/failure-modes.md.
+	@ParameterizedTest
+	@ValueSource(classes = { org.apache.tomcat.jdbc.pool.DataSource.class, BasicDataSource.class })
+	void socketTimeoutFreesAHandlerWhoseServerHasVanished(Class<?> type) {
+		try (TcpProxy proxy = TcpProxy.inFrontOf(JDBC_URL)) {
+			new ApplicationContextRunner()
+				.withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class,
+						DataSourceTransactionManagerAutoConfiguration.class, WorkhorseAutoConfiguration.class))
+				.withPropertyValues("spring.datasource.type=" + type.getName(),
+						"spring.datasource.url=" + proxy.jdbcUrl(JDBC_URL) + "?socketTimeout=3",
+						"spring.datasource.username=shop", "spring.datasource.password=secret",
+						"spring.datasource.tomcat.initial-size=1", "spring.datasource.tomcat.min-idle=1")
+				.withBean(TcpProxy.class, () -> proxy, (bean) -> bean.setDestroyMethodName(""))
+				.withBean(FailingOver.class)
+				.run((context) -> {
+					Workhorse direct = Workhorse.builder(new DriverManagerDataSource(postgres.server().jdbcUrl()))
+						.build();
+					UUID id = context.getBean(Queue.class)
+						.enqueue("fail-over", null,
+								EnqueueOptions.defaults().retryPolicy(RetryPolicy.fixed(Duration.ofMillis(1))));
+					JobDetails job = Polling.await("the job's end")
+						.until(() -> direct.jobs().find(id).orElseThrow(), (found) -> found.state().isFinished());
+					assertThat(job.state()).isEqualTo(JobState.SUCCEEDED);
+					assertThat(job.attempt()).isGreaterThan(1);
+					proxy.cutDropped();
+				});
+		}
+	}
+
 	private static void assertJobRuns(Class<?> type, String password, Consumer<DataSource> worker) {
 		new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class,
@@ -83,6 +120,28 @@ class OtherPoolsIntegrationTests {
 				assertThat(TestJobStore.awaitFinished(context, id).state()).isEqualTo(JobState.SUCCEEDED);
 				worker.accept(context.getBean(WorkerConnections.class).dataSource());
 			});
+	}
+
+	static class FailingOver {
+
+		private final TcpProxy proxy;
+
+		private final JdbcTemplate jdbc;
+
+		FailingOver(TcpProxy proxy, DataSource dataSource) {
+			this.proxy = proxy;
+			this.jdbc = new JdbcTemplate(dataSource);
+		}
+
+		@JobHandler(value = "fail-over", transactional = true)
+		void run(JobContext job) {
+			if (job.attempt() == 1) {
+				this.proxy.drop();
+				this.proxy.endDroppedSessions();
+			}
+			this.jdbc.execute("select 1");
+		}
+
 	}
 
 	static class Handler {

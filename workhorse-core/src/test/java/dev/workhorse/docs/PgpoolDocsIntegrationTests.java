@@ -1,0 +1,150 @@
+package dev.workhorse.docs;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+import javax.sql.DataSource;
+
+import dev.workhorse.RetryPolicy;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.runtime.Loops;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.OwnPostgresServer;
+import dev.workhorse.testsupport.Pgpool;
+import dev.workhorse.testsupport.Polling;
+import dev.workhorse.testsupport.PostgresServer;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Runs a worker behind Pgpool-II, with the settings of
+ * {@code docs/operating/database.md}.
+ */
+@NullMarked
+@Tag(Kind.PROCESS)
+@EnabledIf(value = "dev.workhorse.testsupport.Pgpool#isInstalled", disabledReason = "There is no Pgpool-II")
+class PgpoolDocsIntegrationTests {
+
+	private static final String SETTINGS = Pattern.compile("(?m)^\\| `(\\w+)` \\| `off` \\|")
+		.matcher(Docs.page("operating/database.md"))
+		.results()
+		.map((row) -> row.group(1) + " = off\n")
+		.collect(Collectors.joining());
+
+	@AutoClose
+	private final OwnPostgresServer primary = PostgresServer.startOwn();
+
+	@AutoClose
+	private final OwnPostgresServer standby = this.primary.startStandby();
+
+	private final JdbcTemplate direct = jdbc(this.primary.server().jdbcUrl());
+
+	@Test
+	void primaryStaysAttachedWhenATakeoverEndsAHandlersSession(@TempDir Path directory) throws IOException {
+		CompletableFuture<Integer> session = new CompletableFuture<>();
+		CompletableFuture<Boolean> testEnded = new CompletableFuture<>();
+		try (Pgpool pgpool = start(directory, SETTINGS)) {
+			String url = pgpool.jdbcUrl(this.primary.server().jdbcUrl());
+			DataSource pooled = new DriverManagerDataSource(url);
+			Workhorse node = start(pooled, HandlerDefinition.of("book", String.class, (order, job) -> {
+				if (job.attempt() > 1) {
+					return true;
+				}
+				session.complete(new JdbcTemplate(pooled).queryForObject("select pg_backend_pid()", Integer.class));
+				return testEnded.join();
+			}).inTransaction());
+			Workhorse other = start(pooled, HandlerDefinition.of("other", String.class, (order, job) -> true));
+			try {
+				UUID job = node.queue().enqueue("book", "order");
+				Polling.await("the handler").until(session::isDone);
+				Polling.await("the session's end").until(() -> {
+					this.direct.update(
+							"update workhorse.job_run set lease_until = now() - interval '1 hour' where state = 'running' and attempt = 1");
+					Loops.of(other).poll();
+					return this.direct.queryForList("select 1 from pg_stat_activity where pid = ?", session.join())
+						.isEmpty();
+				});
+				testEnded.complete(true);
+				assertThat(awaitEnd(job)).isEqualTo("succeeded");
+				assertThat(jdbc(url).queryForObject("select pg_is_in_recovery()", Boolean.class)).isFalse();
+			}
+			finally {
+				testEnded.complete(true);
+				node.stop(Duration.ZERO);
+				other.stop(Duration.ZERO);
+			}
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", "load_balance_mode = on\ndatabase_redirect_preference_list = 'postgres:primary'" })
+	void effectRunsOnceAlthoughTheStandbyLags(String alternative, @TempDir Path directory) throws IOException {
+		AtomicInteger charges = new AtomicInteger();
+		try (Pgpool pgpool = start(directory, SETTINGS + alternative)) {
+			DataSource pooled = new DriverManagerDataSource(pgpool.jdbcUrl(this.primary.server().jdbcUrl()));
+			Workhorse node = start(pooled, HandlerDefinition.of("book", String.class, (order, job) -> {
+				job.effect("charge", Integer.class, charges::incrementAndGet);
+				if (job.attempt() == 1) {
+					throw new IllegalStateException("The warehouse is down");
+				}
+				return true;
+			}));
+			try {
+				JdbcTemplate replica = jdbc(this.standby.server().jdbcUrl());
+				String position = this.direct.queryForObject("select pg_current_wal_lsn()", String.class);
+				Polling.await("the standby")
+					.until(() -> replica.queryForObject("select pg_last_wal_replay_lsn() >= cast(? as pg_lsn)",
+							Boolean.class, position));
+				replica.execute("select pg_wal_replay_pause()");
+				assertThat(awaitEnd(node.queue().enqueue("book", "order"))).isEqualTo("succeeded");
+				assertThat(charges).hasValue(1);
+			}
+			finally {
+				node.stop(Duration.ZERO);
+			}
+		}
+	}
+
+	private Pgpool start(Path directory, String settings) throws IOException {
+		return new Pgpool(directory, this.primary.server(), this.standby.server(), settings);
+	}
+
+	private static Workhorse start(DataSource pooled, HandlerDefinition handler) {
+		Workhorse node = Workhorse.builder(pooled)
+			.handler(handler.retryPolicy(RetryPolicy.fixed(Duration.ofMillis(1))))
+			.build();
+		node.prepareSchema();
+		node.start();
+		return node;
+	}
+
+	private String awaitEnd(UUID job) {
+		return Polling.await("the job's end")
+			.until(() -> this.direct.queryForList("select state from workhorse.job_outcome where job_id = ?",
+					String.class, job), (states) -> !states.isEmpty())
+			.get(0);
+	}
+
+	private static JdbcTemplate jdbc(String url) {
+		return new JdbcTemplate(new DriverManagerDataSource(url));
+	}
+
+}
