@@ -35,10 +35,10 @@ class LargeIncidentPageIntegrationTests {
 	private static final String SLOW_PAGES = """
 			create or replace function slow_page() returns trigger language plpgsql as $$
 			begin
-			  if exists (select from workhorse.bulk_action_job where xmin <> xid(pg_current_xact_id())) then
+			  if exists (select from workhorse.bulk_action_job) then
 			    perform pg_advisory_xact_lock(4711);
 			  end if;
-			  perform pg_sleep(0.3);
+			  perform pg_sleep(0.6);
 			  return null;
 			end $$;
 			create trigger slow_page before insert on workhorse.bulk_action_job execute function slow_page()""";
