@@ -1,6 +1,5 @@
 package dev.workhorse.docs;
 
-import java.sql.Connection;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
