@@ -8,7 +8,7 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What an operator can do on the page with all jobs of an incident.
+ * The page's actions on all jobs of an incident.
  */
 enum IncidentAction {
 

@@ -22,7 +22,7 @@ import org.springframework.context.annotation.Bean;
  * so the handler of the {@link IncidentJobs} succeeds.
  */
 @EnableAutoConfiguration
-class IncidentApplication {
+public class IncidentApplication {
 
 	/** Precedes the port in the output. */
 	static final String LISTENING = "Listening on port ";

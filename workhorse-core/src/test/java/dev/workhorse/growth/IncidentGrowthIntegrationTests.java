@@ -76,7 +76,7 @@ class IncidentGrowthIntegrationTests extends AbstractGrowthTests {
 	void requestsAfterTheLastPageReadOnlyTheJobsWithRelatives(Step step) {
 		assertFlatWhenWarm(step, "blocks after the last page", (size) -> {
 			SteppedCount count = begin(step);
-			while (count.latest().next().contains("SELECT")) {
+			while (count.isSelecting()) {
 				count.step();
 			}
 			return blocks(() -> assertThat(count.finish().total()).isEqualTo(size));

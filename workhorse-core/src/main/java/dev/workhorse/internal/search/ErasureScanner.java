@@ -3,13 +3,12 @@ package dev.workhorse.internal.search;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.link.LinkQueries;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.Page;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,25 +24,20 @@ public final class ErasureScanner {
 	}
 
 	/**
-	 * Find the jobs for an erasure, and pass them on like
-	 * {@link JobScanner#readPagesOfMatches}.
+	 * Search one portion of the jobs, like {@link JobScanner#readPageOfMatches}.
 	 */
-	public @Nullable String readPages(JobSearch search, @Nullable String after, BooleanSupplier timeIsUp,
-			Consumer<Page> pages) {
-		return this.scanner.readPagesOfMatches(search, JobScanner.Source.ALL, after, timeIsUp,
-				(found) -> pages.accept(partition(search, found)));
-	}
-
-	private Page partition(JobSearch search, List<UUID> found) {
+	public Findings readPage(JobSearch search, @Nullable String after) {
+		Page<UUID> found = this.scanner.readPageOfMatches(search, JobScanner.Source.ALL, after);
 		String text = search.text();
 		if (text == null) {
-			return new Page(found, List.of(), List.of());
+			return new Findings(found, List.of(), List.of());
 		}
-		Map<UUID, String> fields = this.scanner.matcher(search, text, WordBounds.EXACT).ownMatchingFieldByJob(found);
+		Map<UUID, String> fields = this.scanner.matcher(search, text, WordBounds.EXACT)
+			.ownMatchingFieldByJob(found.items());
 		List<UUID> exact = List.copyOf(fields.keySet());
-		return new Page(exact,
+		return new Findings(new Page<>(exact, found.next()),
 				exact.stream().filter((id) -> JobMatcher.FIELDS_KEPT_ON_REPLACE.contains(fields.get(id))).toList(),
-				found.stream().filter((id) -> !fields.containsKey(id)).toList());
+				found.items().stream().filter((id) -> !fields.containsKey(id)).toList());
 	}
 
 	/**
@@ -55,7 +49,7 @@ public final class ErasureScanner {
 	 * @param lookalikes the jobs that contain only a similar text, or match only through
 	 * an ancestor
 	 */
-	public record Page(List<UUID> exact, List<UUID> named, List<UUID> lookalikes) {
+	public record Findings(Page<UUID> exact, List<UUID> named, List<UUID> lookalikes) {
 	}
 
 }

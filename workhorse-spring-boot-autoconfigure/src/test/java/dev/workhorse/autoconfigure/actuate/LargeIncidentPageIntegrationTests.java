@@ -58,6 +58,16 @@ class LargeIncidentPageIntegrationTests {
 			  return new Response((await answer.text()).replace('unknown', 'countFrom'), answer);
 			};""";
 
+	/** Lets a proxy lose the answers to a count that meet a condition. */
+	private static final String LOST_ANSWER = """
+			window.counts = window.starts = 0;
+			const direct = fetch;
+			window.fetch = async (url, options) => {
+			  const answer = await direct(url, options);
+			  starts += Number(Boolean(options.body?.includes('"start"')));
+			  return options.body?.includes('page.countFrom') && (%s) ? new Response('', { status: 502 }) : answer;
+			};""";
+
 	@RegisterExtension
 	static final PageFixture page = new PageFixture(Shop.class, "workhorse.worker.enabled=false");
 
@@ -99,6 +109,30 @@ class LargeIncidentPageIntegrationTests {
 		assertThat(browser.run("counts").asInt()).as("requests of the count").isEqualTo(2);
 	}
 
+	@Test
+	void countContinuesAfterAFailedRequest() throws Exception {
+		Browser browser = openLettersOfThreePages();
+		browser.run(LOST_ANSWER.formatted("++counts === 2"));
+		browser.click("Run 60 again…");
+		browser.awaitText("status 502");
+		browser.click("Continue");
+		runAllAgain(browser);
+		assertThat(browser.run("starts").asInt()).isOne();
+	}
+
+	@Test
+	void countStartsAgainIfItsLastAnswerWasLost() throws Exception {
+		Browser browser = openLettersOfThreePages();
+		browser.run(LOST_ANSWER.formatted("starts === 1 && answer.ok && !(await answer.clone().json()).page"));
+		browser.click("Run 60 again…");
+		browser.awaitText("status 502");
+		browser.click("Continue");
+		browser.awaitText("count again");
+		browser.click("Continue");
+		runAllAgain(browser);
+		assertThat(browser.takeComplaints()).singleElement().asString().contains("status of 400");
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "true", "++counts % 2", "++counts > 1" })
 	void actionWorksWhileOlderNodesAnswer(String olderNodeAnswers) throws Exception {
@@ -128,7 +162,7 @@ class LargeIncidentPageIntegrationTests {
 		fail("invoice", 50, "1 hour");
 		fail("mail", 10_001, "1 minute");
 		Browser browser = page.open("failed?type=invoice");
-		assertThat(browser.awaitText("Older ones were not read.")).doesNotContain("No failed jobs");
+		assertThat(browser.awaitText("Older ones were not read.")).doesNotContain("No failed jobs", "0 jobs");
 		page.inspect("failed-unread");
 		browser.click("Search all failed jobs");
 		browser.awaitText("50 jobs");

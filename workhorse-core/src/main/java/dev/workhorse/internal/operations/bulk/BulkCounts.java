@@ -2,8 +2,7 @@ package dev.workhorse.internal.operations.bulk;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiFunction;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
@@ -18,6 +17,7 @@ import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.Page;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,28 +68,38 @@ public final class BulkCounts {
 	}
 
 	/**
-	 * Count for about the given time, and for at least one page of jobs.
-	 * @param from the {@code next} of the previous call, or {@code null} to begin
+	 * Select the jobs of an action that is applied without a preview.
+	 * @param name the name of the operation, for messages
 	 */
-	public PartialCount countSome(BulkAction request, JobSearch search, @Nullable String from, Duration time) {
-		return run(plan(request, search), from, Deadline.after(time)::hasPassed);
+	BulkProgress select(BulkAction request, JobSource jobs, String name) {
+		return countAll(
+				new Plan(request, name, (action) -> jobs, false, (action) -> this.selection.finish(action, 0, name)));
 	}
 
-	public PartialCount countSome(BulkAction request, DeadLetterFilter filter, @Nullable String from, Duration time) {
-		return run(plan(request, filter), from, Deadline.after(time)::hasPassed);
+	/**
+	 * Count for about the given time, and for at least one page of jobs.
+	 * @param unfinished the action whose count to continue, or {@code null} to begin
+	 */
+	public PartialCount countSome(BulkAction request, JobSearch search, @Nullable UUID unfinished, Duration time) {
+		return run(plan(request, search), unfinished, Deadline.after(time)::hasPassed);
+	}
+
+	public PartialCount countSome(BulkAction request, DeadLetterFilter filter, @Nullable UUID unfinished,
+			Duration time) {
+		return run(plan(request, filter), unfinished, Deadline.after(time)::hasPassed);
 	}
 
 	JobSource jobsMatching(BulkAction.Kind kind, JobSearch search) {
 		JobScanner.Source source = (actsOnDeadLetters(kind)) ? JobScanner.Source.DEAD_LETTERS : JobScanner.Source.LIVE;
-		return (after, timeIsUp, pages) -> this.scanner.readPagesOfMatches(search, source, after, timeIsUp, pages);
+		return (after) -> this.scanner.readPageOfMatches(search, source, after);
 	}
 
 	private Plan plan(BulkAction request, JobSearch search) {
 		if (request.kind() == BulkAction.Kind.ERASE) {
 			this.erasures.requirePossible(search);
 			return new Plan(request, ErasureSelection.OPERATION_NAME,
-					(action) -> this.erasures.exactMatches(search, action),
-					(action, found) -> this.erasures.finish(search, action));
+					(action) -> this.erasures.exactMatches(search, action), false,
+					(action) -> this.erasures.finish(search, action));
 		}
 		JobSource jobs = jobsMatching(request.kind(), search);
 		if (request.kind() == BulkAction.Kind.ABORT) {
@@ -116,14 +126,14 @@ public final class BulkCounts {
 	}
 
 	private Plan plan(BulkAction request, Function<PreparedAction, JobSource> jobs) {
-		return new Plan(request, OPERATION_NAME, jobs, this::finish);
+		return new Plan(request, OPERATION_NAME, jobs, request.kind() == BulkAction.Kind.RETRY, this::finish);
 	}
 
-	private BulkProgress finish(PreparedAction action, long found) {
+	private BulkProgress finish(PreparedAction action) {
 		SideEffects.Counted effects = this.sideEffects.count(action, OPERATION_NAME);
 		return this.selection.finish(action, effects.relatives(), OPERATION_NAME)
 			.withConsequences(effects.consequences())
-			.withIneligibleCountFrom(found);
+			.withIneligibleCountFrom(action.countPosition().found());
 	}
 
 	private boolean actsOnDeadLetters(BulkAction.Kind kind) {
@@ -134,51 +144,49 @@ public final class BulkCounts {
 		return run(plan, null, () -> false).action();
 	}
 
-	private PartialCount run(Plan plan, @Nullable String from, BooleanSupplier timeIsUp) {
-		CountPosition position = (from != null) ? CountPosition.parse(from) : null;
-		PreparedAction action = (position != null)
-				? this.selection.findUnfinished(position.actionId(), plan.request().kind(), plan.name())
+	private PartialCount run(Plan plan, @Nullable UUID unfinished, BooleanSupplier timeIsUp) {
+		PreparedAction action = (unfinished != null)
+				? this.selection.findUnfinished(unfinished, plan.request().kind(), plan.name())
 				: this.selection.begin(plan.request(), plan.name());
-		if (position == null) {
-			position = CountPosition.start(action.id());
-		}
-		while (position.stage() != Stage.FINISH) {
-			position = advance(plan, action, position, timeIsUp);
+		while (action.countPosition().stage() != Stage.FINISH) {
+			action = advance(plan, action, timeIsUp);
 			if (timeIsUp.getAsBoolean()) {
-				return new PartialCount(this.selection.findUnfinished(action.id(), action.kind(), plan.name()),
-						position.text());
+				return new PartialCount(action, false);
 			}
 		}
-		return new PartialCount(plan.finish().apply(action, position.found()), null);
+		return new PartialCount(plan.finish().apply(action), true);
 	}
 
-	private CountPosition advance(Plan plan, PreparedAction action, CountPosition position, BooleanSupplier timeIsUp) {
+	private PreparedAction advance(Plan plan, PreparedAction action, BooleanSupplier timeIsUp) {
+		CountPosition position = action.countPosition();
 		if (position.stage() == Stage.SELECT) {
-			AtomicLong found = new AtomicLong();
-			String next = plan.jobs().apply(action).readPages(position.after(), timeIsUp, (ids) -> {
-				found.addAndGet(ids.size());
-				this.selection.addEligibleJobs(action, ids, plan.name());
+			Page<UUID> page = plan.jobs().apply(action).readPage(position.after());
+			return this.selection.step(action, plan.name(), (jdbc) -> {
+				this.selection.addEligibleJobs(jdbc, action, page.items());
+				return position.plusFound(page.items().size()).advanceTo(page.next(), Stage.ORDER);
 			});
-			return position.plusFound(found.get()).advanceTo(next, Stage.ORDER);
 		}
 		if (position.stage() == Stage.ORDER) {
-			this.selection.orderByLinks(action, plan.name());
-			return position.advanceTo(null, Stage.RELATIVES);
+			return this.selection.step(action, plan.name(), (jdbc) -> {
+				this.selection.orderByLinks(jdbc, action);
+				return position.advanceTo(null, (plan.listsRelatives()) ? Stage.RELATIVES : Stage.FINISH);
+			});
 		}
-		return position.advanceTo(this.sideEffects.listRetriedRelatives(action, position.after(), timeIsUp),
-				Stage.FINISH);
+		return this.selection.step(action, plan.name(), (jdbc) -> position
+			.advanceTo(this.sideEffects.listRetriedRelatives(jdbc, action, position.after(), timeIsUp), Stage.FINISH));
 	}
 
 	/**
-	 * What differs between the counts of the kinds of action.
+	 * The parts of a count that depend on the kind of action.
 	 *
 	 * @param request the action
 	 * @param name the name of the operation, for messages
 	 * @param jobs supplies the candidates for the stored action
-	 * @param finish runs the last stage, given how many candidates there were
+	 * @param listsRelatives whether the count has the stage {@link Stage#RELATIVES}
+	 * @param finish runs the last stage
 	 */
 	private record Plan(BulkAction request, String name, Function<PreparedAction, JobSource> jobs,
-			BiFunction<PreparedAction, Long, BulkProgress> finish) {
+			boolean listsRelatives, Function<PreparedAction, BulkProgress> finish) {
 	}
 
 }

@@ -11,7 +11,7 @@ import dev.workhorse.operations.BulkAction;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Has the operation for each kind of bulk action.
+ * Creates the operation for each kind of bulk action.
  *
  * @param retries retries dead letters
  * @param redrives starts dead letters over

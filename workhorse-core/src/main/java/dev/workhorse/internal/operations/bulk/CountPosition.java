@@ -1,73 +1,51 @@
 package dev.workhorse.internal.operations.bulk;
 
-import java.util.Objects;
-import java.util.UUID;
-
-import dev.workhorse.InvalidRequestException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.workhorse.Labeled;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a count has come. The caller keeps its text from one request to the next.
+ * How far the count of a bulk action has come. It is stored in the transaction that does
+ * the work, so a count neither repeats nor skips a page after a lost answer or a
+ * failover.
  *
- * @param actionId the action that is being counted
  * @param stage what to do next
  * @param found how many jobs the search has found, including ineligible ones
  * @param after the cursor within the stage, {@code null} at its start
  */
-record CountPosition(UUID actionId, Stage stage, long found, @Nullable String after) {
+record CountPosition(Stage stage, long found, @Nullable String after) {
 
-	static CountPosition start(UUID actionId) {
-		return new CountPosition(actionId, Stage.SELECT, 0, null);
+	static final CountPosition START = new CountPosition(Stage.SELECT, 0, null);
+
+	static CountPosition read(JsonNode stored) {
+		return new CountPosition(Labeled.of(Stage.class, stored.path("stage").asText()), stored.path("found").asLong(),
+				stored.path("after").textValue());
 	}
 
-	static CountPosition parse(String text) {
-		String[] parts = text.split(" ", -1);
-		if (parts.length != 4) {
-			throw invalid();
-		}
-		try {
-			return new CountPosition(parseId(parts[0]), Stage.valueOf(parts[1]), Long.parseLong(parts[2]),
-					(parts[3].isEmpty()) ? null : parts[3]);
-		}
-		catch (IllegalArgumentException ex) {
-			throw invalid();
-		}
-	}
-
-	static UUID parseId(String text) {
-		try {
-			return UUID.fromString(text);
-		}
-		catch (IllegalArgumentException ex) {
-			throw invalid();
-		}
-	}
-
-	static InvalidRequestException invalid() {
-		return new InvalidRequestException("count", "one of this action that is still in progress; count again",
-				"another");
+	String toJson() {
+		return JsonNodeFactory.instance.objectNode()
+			.put("stage", this.stage.label())
+			.put("found", this.found)
+			.put("after", this.after)
+			.toString();
 	}
 
 	CountPosition plusFound(long jobs) {
-		return new CountPosition(this.actionId, this.stage, this.found + jobs, this.after);
+		return new CountPosition(this.stage, this.found + jobs, this.after);
 	}
 
 	/**
 	 * Move on within the stage, or to the next stage if there is no cursor.
 	 */
 	CountPosition advanceTo(@Nullable String cursor, Stage nextStage) {
-		return new CountPosition(this.actionId, (cursor != null) ? this.stage : nextStage, this.found, cursor);
-	}
-
-	String text() {
-		return "%s %s %s %s".formatted(this.actionId, this.stage, this.found,
-				Objects.requireNonNullElse(this.after, ""));
+		return new CountPosition((cursor != null) ? this.stage : nextStage, this.found, cursor);
 	}
 
 	/**
 	 * The stages of a count, in their order.
 	 */
-	enum Stage {
+	enum Stage implements Labeled {
 
 		/** Store the eligible jobs. */
 		SELECT,

@@ -1,13 +1,12 @@
 package dev.workhorse.internal.operations.bulk;
 
 import dev.workhorse.operations.BulkProgress;
-import org.jspecify.annotations.Nullable;
 
 /**
- * What one request has counted of a bulk action.
+ * The count of a bulk action after one request.
  *
  * @param action the action with the jobs that were counted so far
- * @param next where the next request continues, {@code null} if the count is complete
+ * @param finished whether the count is complete
  */
-public record PartialCount(BulkProgress action, @Nullable String next) {
+public record PartialCount(BulkProgress action, boolean finished) {
 }

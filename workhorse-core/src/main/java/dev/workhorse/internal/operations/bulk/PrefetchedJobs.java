@@ -12,6 +12,7 @@ import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.wakeup.WakeUps;
+import dev.workhorse.operations.Page;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
@@ -41,10 +42,11 @@ final class PrefetchedJobs {
 	 */
 	JobSource afterNodesHaveReported(JobSource jobs, PreparedAction abort) {
 		Instant startedBy = Objects.requireNonNull(abort.runAt());
-		return (after, timeIsUp, pages) -> jobs.readPages(after, timeIsUp, (ids) -> {
-			awaitReports(ids, startedBy);
-			pages.accept(ids);
-		});
+		return (after) -> {
+			Page<UUID> page = jobs.readPage(after);
+			awaitReports(page.items(), startedBy);
+			return page;
+		};
 	}
 
 	private void awaitReports(List<UUID> jobIds, Instant startedBy) {

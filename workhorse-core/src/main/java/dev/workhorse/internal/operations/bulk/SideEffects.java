@@ -4,7 +4,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
@@ -62,21 +61,14 @@ final class SideEffects {
 	 * @param after the result of the previous call, or {@code null} to begin
 	 * @return where to continue, or {@code null} if all are stored
 	 */
-	@Nullable String listRetriedRelatives(PreparedAction action, @Nullable String after, BooleanSupplier timeIsUp) {
-		if (action.kind() != BulkAction.Kind.RETRY) {
-			return null;
+	@Nullable String listRetriedRelatives(SchemaJdbc jdbc, PreparedAction action, @Nullable String after,
+			BooleanSupplier timeIsUp) {
+		UUID last = (after != null) ? UUID.fromString(after) : new UUID(0, 0);
+		do {
+			last = listRelativesOfNextSlice(jdbc, action, last);
 		}
-		UUID start = (after != null) ? CountPosition.parseId(after) : new UUID(0, 0);
-		return this.transaction.writeMany("prepare a bulk action", (session) -> {
-			SchemaJdbc jdbc = session.jdbc();
-			BulkSelection.lockCount(jdbc, action.id(), action.kind());
-			UUID last = start;
-			do {
-				last = listRelativesOfNextSlice(jdbc, action, last);
-			}
-			while (last != null && !timeIsUp.getAsBoolean());
-			return Optional.ofNullable(last);
-		}).map(UUID::toString).orElse(null);
+		while (last != null && !timeIsUp.getAsBoolean());
+		return (last != null) ? last.toString() : null;
 	}
 
 	private @Nullable UUID listRelativesOfNextSlice(SchemaJdbc jdbc, PreparedAction action, UUID after) {

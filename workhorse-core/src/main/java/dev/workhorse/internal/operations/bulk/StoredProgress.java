@@ -14,25 +14,30 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * The progress that a bulk action keeps in the JSON of {@code bulk_action.criteria},
  * because that table cannot gain columns.
  *
+ * @param counting how far its count has come, {@code null} once that is finished
  * @param askedToStop the number of changed jobs that were only asked to stop
  * @param reached the sort key of the last processed job. The next slice starts there,
  * because the index keeps the entries of all earlier slices until it is vacuumed. Nodes
  * of 0.11.0 leave it as it is or remove it, and neither skips a job.
  */
-record StoredProgress(long askedToStop, @Nullable SortKey reached) {
+record StoredProgress(@Nullable CountPosition counting, long askedToStop, @Nullable SortKey reached) {
 
-	static final StoredProgress NONE = new StoredProgress(0, null);
+	static final StoredProgress UNCOUNTED = new StoredProgress(CountPosition.START, 0, null);
 
 	static StoredProgress read(@Nullable String criteria) {
 		if (criteria == null) {
-			return NONE;
+			return new StoredProgress(null, 0, null);
 		}
 		JsonNode stored = JsonText.read(criteria);
 		JsonNode key = stored.path("reached");
-		return new StoredProgress(stored.path("askedToStop").asLong(),
+		return new StoredProgress((stored.has("counting")) ? CountPosition.read(stored.get("counting")) : null,
+				stored.path("askedToStop").asLong(),
 				(key.isArray()) ? new SortKey(key.get(0).asLong(), new BigDecimal(key.get(1).asText())) : null);
 	}
 
+	/**
+	 * Return the JSON to store after a slice.
+	 */
 	@Nullable String toJson() {
 		ObjectNode stored = JsonNodeFactory.instance.objectNode();
 		if (this.askedToStop > 0) {

@@ -86,13 +86,8 @@ class LetterSelectionIntegrationTests {
 	}
 
 	private List<UUID> selectPageByPage(DeadLetterFilter filter, BulkAction.Kind kind, String request) {
-		JobSource letters = new UnresolvedDeadLetters(this.transaction).matching(filter, kind, request);
 		List<UUID> selected = new ArrayList<>();
-		String after = null;
-		do {
-			after = letters.readPages(after, this.random::nextBoolean, selected::addAll);
-		}
-		while (after != null);
+		new UnresolvedDeadLetters(this.transaction).matching(filter, kind, request).forEachPage(selected::addAll);
 		return selected;
 	}
 

@@ -1,6 +1,7 @@
 package dev.workhorse.internal.operations.bulk;
 
 import java.time.Duration;
+import java.util.UUID;
 import java.util.function.Function;
 
 import dev.workhorse.internal.operations.reports.Internals;
@@ -15,11 +16,11 @@ import dev.workhorse.runtime.Workhorse;
  */
 public final class SteppedCount {
 
-	private final Function<String, PartialCount> request;
+	private final Function<UUID, PartialCount> request;
 
 	private PartialCount latest;
 
-	private SteppedCount(Function<String, PartialCount> request) {
+	private SteppedCount(Function<UUID, PartialCount> request) {
 		this.request = request;
 		this.latest = request.apply(null);
 	}
@@ -40,12 +41,20 @@ public final class SteppedCount {
 		return this.latest;
 	}
 
+	public UUID id() {
+		return this.latest.action().id();
+	}
+
+	public boolean isSelecting() {
+		return ((PreparedAction) this.latest.action()).countPosition().stage() == CountPosition.Stage.SELECT;
+	}
+
 	public boolean isFinished() {
-		return this.latest.next() == null;
+		return this.latest.finished();
 	}
 
 	public void step() {
-		this.latest = this.request.apply(this.latest.next());
+		this.latest = this.request.apply(id());
 	}
 
 	public BulkProgress finish() {

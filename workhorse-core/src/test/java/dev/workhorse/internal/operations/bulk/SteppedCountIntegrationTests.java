@@ -19,6 +19,7 @@ import dev.workhorse.operations.Consequence;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.Page;
 import dev.workhorse.runtime.Workhorse;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
@@ -82,7 +83,7 @@ class SteppedCountIntegrationTests extends AbstractStoreTests {
 		assertThat(count.action().total()).isEqualTo(9_999);
 		Workhorse other = database.builder().manual().build();
 		BulkProgress finished = SteppedCount.countsOf(other)
-			.countSome(BulkAction.runNow(), JobSearch.all(), count.next(), Duration.ofDays(1))
+			.countSome(BulkAction.runNow(), JobSearch.all(), count.action().id(), Duration.ofDays(1))
 			.action();
 		assertThat(List.of(finished.total(), finished.ineligible())).containsExactly((long) MANY, 2L);
 	}
@@ -116,26 +117,56 @@ class SteppedCountIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void dependentOfAReplacedJobIsCountedAndOrderedWithItsSuccessor() {
+	void dependentOfAReplacedJobCountsAsThatOfItsSuccessor() {
 		handle("replaced", (text, job) -> {
-			enqueue("call", NOW.after(job.jobId()));
-			invoke("replaced", InvokeOptions.dedupeKey("k").delay(HOUR));
-			return null;
+			if (text.equals("newer")) {
+				return call(text);
+			}
+			enqueue("work", NOW.after(job.jobId()));
+			return this.node.conductor().invoke("replaced", "newer", InvokeOptions.dedupeKey("k").delay(HOUR));
 		});
 		invoke("replaced", InvokeOptions.dedupeKey("k"));
 		runDue();
 		JobSearch successor = JobSearch.of(JobFilter.all().ofType("replaced"));
 		assertThat(SteppedCount.begin(this.node, BulkAction.cancel(), successor).finish().consequences())
 			.map(Consequence::toString)
-			.containsExactly("1 cancelled [call]");
+			.containsExactly("1 cancelled [work]");
+
+		advanceAndRun(HOUR);
+		assertThat(this.jobs.retryAll(ALL.ofType("replaced"), "request", ADA, true)).as("dry run").isEqualTo(2);
+		assertThat(this.jobs.retryAll(ALL.ofType("replaced"), "request", ADA, false)).isEqualTo(2);
 	}
 
 	@Test
-	void repeatedRequestCountsNoJobTwice() {
+	void requestThatItsRepeatHasOvertakenCountsNoJobTwice() {
+		UUID job = enqueue("work", LATER);
+		BulkCounts counts = SteppedCount.countsOf(this.node);
+		JobSource overtaken = (after) -> {
+			UUID action = database.jdbc()
+				.queryForList("select id from workhorse.bulk_action", UUID.class)
+				.stream()
+				.filter((id) -> id.version() == 4)
+				.findFirst()
+				.orElseThrow();
+			counts.countSome(BulkAction.cancel(), JobSearch.all(), action, Duration.ZERO);
+			// The job would now get another place in the list.
+			this.jobs.runNow(job, ADA);
+			return new Page<>(List.of(job), null);
+		};
+		BulkProgress finished = counts.count(BulkAction.cancel(), overtaken);
+		assertThat(List.of(finished.total(), finished.ineligible())).containsExactly(1L, 0L);
+	}
+
+	@Test
+	void pagesThatAFailoverHasLostAreCountedAgain() {
 		BulkSlices.setJobsPerSlice(1);
 		IntStream.range(0, 60).forEach((job) -> enqueueAndRun("call"));
 		SteppedCount count = SteppedCount.begin(this.node, BulkAction.retry(), ALL);
-		SteppedCount.countsOf(this.node).countSome(BulkAction.retry(), ALL, count.latest().next(), Duration.ZERO);
+		database.transaction().executeWithoutResult((lost) -> {
+			count.step();
+			lost.setRollbackOnly();
+		});
+		assertThat(count.latest().action().total()).isEqualTo(50);
 		BulkProgress finished = count.finish();
 		assertThat(List.of(finished.total(), finished.ineligible())).containsExactly(60L, 0L);
 	}
@@ -143,7 +174,7 @@ class SteppedCountIntegrationTests extends AbstractStoreTests {
 	@Test
 	void unfinishedCountCannotBeApplied() {
 		UUID job = enqueue("work", LATER);
-		UUID action = SteppedCount.begin(this.node, BulkAction.cancel(), JobSearch.all()).latest().action().id();
+		UUID action = SteppedCount.begin(this.node, BulkAction.cancel(), JobSearch.all()).id();
 		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> this.jobs.proceedBulk(action, ADA));
 		assertThat(state(job)).isEqualTo(JobState.SCHEDULED);
 	}
@@ -152,19 +183,9 @@ class SteppedCountIntegrationTests extends AbstractStoreTests {
 	void finishedCountOrAnotherActionCannotBeContinued() {
 		enqueue("work", LATER);
 		SteppedCount count = SteppedCount.begin(this.node, BulkAction.runNow(), JobSearch.all());
-		String position = count.latest().next();
-		assertRefused(() -> continueAt(BulkAction.cancel(), position));
+		assertRefused(() -> continueAt(BulkAction.cancel(), count.id()));
 		count.finish();
-		assertRefused(() -> continueAt(BulkAction.runNow(), position));
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "next", "a b c d", "%s SELECT many ", "%s LATER 0 ", "%s SELECT 0 yesterday",
-			"%s SELECT 0 yesterday_%<s", "%s RELATIVES 0 first" })
-	void positionThatNoCountGaveIsRefused(String format) {
-		UUID action = SteppedCount.begin(this.node, BulkAction.retry(), ALL).latest().action().id();
-		assertRefused(() -> SteppedCount.countsOf(this.node)
-			.countSome(BulkAction.retry(), ALL, format.formatted(action), Duration.ZERO));
+		assertRefused(() -> continueAt(BulkAction.runNow(), count.id()));
 	}
 
 	@Test
@@ -172,7 +193,7 @@ class SteppedCountIntegrationTests extends AbstractStoreTests {
 		enqueue("work", NOW.after(enqueue("work", LATER)));
 		SteppedCount count = SteppedCount.begin(this.node, BulkAction.cancel(), JobSearch.all());
 		assertThat(database.count("bulk_action_job")).as("two jobs, and their list").isEqualTo(4);
-		assertThat(this.jobs.discardBulk(count.latest().action().id())).isTrue();
+		assertThat(this.jobs.discardBulk(count.id())).isTrue();
 		assertRefused(count::step);
 		assertNothingIsLeft();
 	}
@@ -182,7 +203,7 @@ class SteppedCountIntegrationTests extends AbstractStoreTests {
 		BulkSlices.setJobsPerSlice(1);
 		IntStream.range(0, 30).forEach((job) -> enqueueAndRun("call"));
 		SteppedCount count = SteppedCount.begin(this.node, BulkAction.retry(), ALL);
-		UUID action = count.latest().action().id();
+		UUID action = count.id();
 		CompletableFuture<Boolean> discarded = database.transaction().execute((status) -> {
 			count.step();
 			CompletableFuture<Boolean> waiting = CompletableFuture.supplyAsync(() -> this.jobs.discardBulk(action));
@@ -196,10 +217,9 @@ class SteppedCountIntegrationTests extends AbstractStoreTests {
 	@Test
 	void pageOfADiscardedCountIsNotStored() {
 		UUID job = enqueue("work", LATER);
-		JobSource discardedMeanwhile = (after, timeIsUp, pages) -> {
+		JobSource discardedMeanwhile = (after) -> {
 			database.jdbc().update("delete from workhorse.bulk_action");
-			pages.accept(List.of(job));
-			return null;
+			return new Page<>(List.of(job), null);
 		};
 		assertRefused(() -> SteppedCount.countsOf(this.node).count(BulkAction.cancel(), discardedMeanwhile));
 		assertNothingIsLeft();
@@ -238,8 +258,8 @@ class SteppedCountIntegrationTests extends AbstractStoreTests {
 		}
 	}
 
-	private void continueAt(BulkAction action, String position) {
-		SteppedCount.countsOf(this.node).countSome(action, JobSearch.all(), position, Duration.ZERO);
+	private void continueAt(BulkAction action, UUID id) {
+		SteppedCount.countsOf(this.node).countSome(action, JobSearch.all(), id, Duration.ZERO);
 	}
 
 	private static void assertRefused(ThrowingCallable request) {

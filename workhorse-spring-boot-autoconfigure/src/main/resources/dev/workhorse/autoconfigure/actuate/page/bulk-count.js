@@ -6,7 +6,8 @@ import { post } from './api.js';
 /**
  * @typedef {object} Options
  * @property {string} [store] Names the job store while the page shows all of them.
- * @property {(jobs: number) => void} [onProgress] Gets the number of jobs so far.
+ * @property {string} [from] The id of an unfinished count to continue.
+ * @property {(unfinished: Count) => void} [onProgress]
  * @property {() => boolean | undefined} [isStopped]
  */
 
@@ -41,33 +42,28 @@ async function askNewerNode(path, body, store) {
 }
 
 /**
- * Returns the finished count, or nothing if it was stopped. An unfinished count is discarded.
+ * Returns the finished count, or nothing if it was stopped.
  * @param {string} path
  * @param {object} body
  * @param {Options} [options]
  * @returns {Promise<any>}
  */
-export async function countInSteps(path, body, { store, onProgress, isStopped } = {}) {
-  /** @type {string | undefined} */
-  let unfinished;
-  try {
-    for (let from = 'start'; !isStopped?.();) {
-      const count = await askNewerNode(path, { ...body, [COUNT_FROM]: from }, store);
-      if (!count) {
-        return await post(path, body, store);
-      }
-      if (!count.page) {
-        unfinished = undefined;
-        return count;
-      }
-      unfinished = count.id;
-      from = count.page.countFrom;
-      onProgress?.(count.total);
+export async function countInSteps(path, body, { store, from, onProgress, isStopped } = {}) {
+  let unfinished = from;
+  while (!isStopped?.()) {
+    const count = await askNewerNode(path, { ...body, [COUNT_FROM]: unfinished ?? 'start' }, store);
+    if (!count) {
+      break;
     }
-    return undefined;
-  } finally {
-    if (unfinished) {
-      discard(unfinished, store);
+    if (!count.page) {
+      return count;
     }
+    unfinished = count.page.countFrom;
+    onProgress?.(count);
   }
+  if (unfinished) {
+    discard(unfinished, store);
+  }
+  // An older node counts all jobs in one request.
+  return isStopped?.() ? undefined : post(path, body, store);
 }

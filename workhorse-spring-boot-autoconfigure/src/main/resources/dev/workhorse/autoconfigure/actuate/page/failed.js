@@ -89,7 +89,7 @@ export function View({ route: { filter }, data: { causes: { items: failures, cap
       rows=${failures.map((failure) => ({ key: `${failure.type}/${failure.errorName}`, ...failure }))} />
     <${HowToAct} />
     <h2>Latest</h2>
-    <p class="selection">${ids.length > 0 ? html`<${Choices} jobs=${ids.length} filter=${{ ids: ids.join(',') }} />` : `${many(letters.items.length, 'job')}`}</p>
+    <p class="selection">${ids.length > 0 ? html`<${Choices} jobs=${ids.length} filter=${{ ids: ids.join(',') }} />` : letters.items.length > 0 && many(letters.items.length, 'job')}</p>
     <${Table} label="Failed jobs" columns=${columns} rows=${letters.items.map((letter) => ({ key: letter.id, ...letter }))}
       empty=${letters.next ? 'None among the failures that were read. Older ones were not read.' : 'No failed jobs.'} />
     <${Next} view="failed" filter=${filter} page=${letters} />`;

@@ -62,7 +62,7 @@ function failed(issue) {
   return {
     after: html` ${(capped && 'since at least') || (jobs > 1 ? 'since' : 'at')} <${Time} at=${firstAt} /> – <${ErrorText} ...${group} />`,
     facts: html`${jobs > 1 && html`Most recently at <${Time} at=${latestAt} />. `}${
-      held > 0 && `${many(held, 'job')} cannot run again, because a failure handler has undone steps or has yet to finish.`}`,
+      held > 0 && `${capped ? 'At least ' : ''}${many(held, 'job')} cannot run again, because a failure handler has undone steps or has yet to finish.`}`,
     buttons: advice.remedy === 'run-again' ? [again, view] : [view, again],
   };
 }

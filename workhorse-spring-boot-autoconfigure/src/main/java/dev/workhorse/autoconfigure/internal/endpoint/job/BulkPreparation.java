@@ -3,6 +3,7 @@ package dev.workhorse.autoconfigure.internal.endpoint.job;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 
 import dev.workhorse.autoconfigure.internal.endpoint.route.ExtendedDescriptor;
@@ -74,15 +75,15 @@ public final class BulkPreparation {
 		return Internals.of(this.workhorse).findReports().map(StoreReports::bulkCounts);
 	}
 
-	private static @Nullable String from(RouteRequest request) {
+	private static @Nullable UUID from(RouteRequest request) {
 		String from = request.require(COUNT_FROM);
-		return (from.equals("start")) ? null : from;
+		return (from.equals("start")) ? null : Parameter.convert(COUNT_FROM.name(), from, UUID.class);
 	}
 
 	private static ExtendedDescriptor describe(PartialCount count, Function<BulkProgress, ExtendedDescriptor> preview) {
-		String next = count.next();
-		return (next != null) ? describe(count.action()).with("page", Map.of("countFrom", next))
-				: preview.apply(count.action());
+		BulkProgress action = count.action();
+		return (count.finished()) ? preview.apply(action)
+				: describe(action).with("page", Map.of("countFrom", action.id()));
 	}
 
 	static ExtendedDescriptor describe(BulkProgress count) {
