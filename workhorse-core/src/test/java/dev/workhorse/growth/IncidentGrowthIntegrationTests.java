@@ -113,7 +113,8 @@ class IncidentGrowthIntegrationTests extends AbstractGrowthTests {
 			seedJobs("done", 1_000);
 			sql("""
 					insert into workhorse.job_outcome (job_id, state, attempt, finished_at)
-					select id, 'succeeded', 1, created_at from workhorse.job""");
+					select id, case when cast(payload as integer) % 200 = 0 then 'failed' else 'succeeded' end, 1, created_at
+					from workhorse.job order by md5(cast(id as text))""");
 			sql("analyze workhorse.job, workhorse.job_run, workhorse.job_outcome, workhorse.bulk_action_job");
 			for (int round = 0; round < WARM_UP_ROUNDS; round++) {
 				begin(step).finish();
