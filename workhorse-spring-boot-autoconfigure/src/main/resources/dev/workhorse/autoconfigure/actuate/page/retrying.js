@@ -3,7 +3,7 @@
 import { html } from './preact.js';
 import { BulkButton } from './bulk.js';
 import { ErrorText } from './error.js';
-import { many } from './format.js';
+import { many, number } from './format.js';
 import { JobLink, Time } from './parts.js';
 
 /**
@@ -14,7 +14,8 @@ import { JobLink, Time } from './parts.js';
 /** @param {{ values: number[], capped: boolean }} props */
 function FailedAttempts({ values, capped }) {
   const top = Math.max(1, ...values);
-  const label = `${capped ? 'At least ' : ''}${many(values.reduce((sum, value) => sum + value, 0), 'failed attempt')} in the last hour`;
+  const total = values.reduce((sum, value) => sum + value, 0);
+  const label = `${capped ? `${number(total)}+ failed attempts` : many(total, 'failed attempt')} in the last hour`;
   return html`
     <figure class="bars">
       <svg aria-hidden="true" viewBox="0 0 ${values.length} ${top}" preserveAspectRatio="none">
