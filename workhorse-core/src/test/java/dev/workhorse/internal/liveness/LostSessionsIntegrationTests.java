@@ -277,8 +277,11 @@ class LostSessionsIntegrationTests {
 		}).inTransaction();
 	}
 
+	// A drop can catch the pool in a login. Without the manual's timeout, its only thread
+	// for new connections would then hang, which no check of sessions can mend.
 	private HikariDataSource pool(int size) {
-		return pool(this.proxy.jdbcUrl(database.database().jdbcUrl()), size);
+		String url = this.proxy.jdbcUrl(database.database().jdbcUrl());
+		return pool(url + ((url.contains("?")) ? "&" : "?") + "loginTimeout=10", size);
 	}
 
 	private HikariDataSource pool(String url, int size) {
