@@ -2,6 +2,8 @@ package dev.workhorse.internal.operations.bulk;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -15,6 +17,7 @@ import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
+import dev.workhorse.operations.Consequence;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.Page;
@@ -45,11 +48,15 @@ public final class BulkCounts {
 	private final ErasureSelection erasures;
 
 	public BulkCounts(CallerTransaction transaction, KeyHasher hasher, WakeUps wakeUps) {
+		this(transaction, hasher, new BulkOperations(transaction, hasher, wakeUps));
+	}
+
+	BulkCounts(CallerTransaction transaction, KeyHasher hasher, BulkOperations operations) {
 		this.transaction = transaction;
-		this.operations = new BulkOperations(transaction, hasher, wakeUps);
+		this.operations = operations;
 		this.scanner = new JobScanner(transaction, hasher);
 		this.deadLetters = new UnresolvedDeadLetters(transaction);
-		this.prefetchedJobs = new PrefetchedJobs(transaction, wakeUps);
+		this.prefetchedJobs = new PrefetchedJobs(transaction, operations.wakeUps());
 		this.selection = new BulkSelection(transaction, this.operations);
 		this.sideEffects = new SideEffects(transaction, this.operations);
 		this.erasures = new ErasureSelection(transaction, hasher, this.selection, this.sideEffects);
@@ -63,17 +70,32 @@ public final class BulkCounts {
 		return countAll(plan(request, filter));
 	}
 
-	BulkProgress count(BulkAction request, JobSource jobs) {
-		return countAll(plan(request, (action) -> jobs));
+	BulkProgress count(BulkAction request, Candidates candidates) {
+		return countAll(plan(request, candidates));
+	}
+
+	ErasureCount countErasure(JobSearch search) {
+		return countAll(planErasure(search));
 	}
 
 	/**
 	 * Select the jobs of an action that is applied without a preview.
 	 * @param name the name of the operation, for messages
 	 */
-	BulkProgress select(BulkAction request, JobSource jobs, String name) {
-		return countAll(
-				new Plan(request, name, (action) -> jobs, false, (action) -> this.selection.finish(action, 0, name)));
+	BulkProgress select(BulkAction request, Candidates candidates, String name) {
+		return countAll(new Plan<>(request, name, candidates.queue(), (action) -> candidates.jobs(), false,
+				(action) -> this.selection.finish(action, 0, name)));
+	}
+
+	/**
+	 * Count the dead letters that an action would change, and store nothing.
+	 */
+	long dryRun(BulkAction request, Candidates letters) {
+		return this.sideEffects.countAffectedJobs(request, letters.jobs());
+	}
+
+	boolean discard(UUID actionId) {
+		return this.selection.discardAction(actionId);
 	}
 
 	/**
@@ -89,24 +111,91 @@ public final class BulkCounts {
 		return run(plan(request, filter), unfinished, Deadline.after(time)::hasPassed);
 	}
 
-	JobSource jobsMatching(BulkAction.Kind kind, JobSearch search) {
+	Candidates jobsMatching(BulkAction.Kind kind, JobSearch search) {
 		JobScanner.Source source = (actsOnDeadLetters(kind)) ? JobScanner.Source.DEAD_LETTERS : JobScanner.Source.LIVE;
-		return (after) -> this.scanner.readPageOfMatches(search, source, after);
+		return new Candidates(search.filter().queue(),
+				(after) -> this.scanner.readPageOfMatches(search, source, after));
 	}
 
-	private Plan plan(BulkAction request, JobSearch search) {
+	/**
+	 * Return the unresolved dead letters that match a filter.
+	 * @param retryDigest identifies the request of a retry that may be repeated
+	 */
+	Candidates lettersMatching(BulkAction.Kind kind, DeadLetterFilter filter, @Nullable String retryDigest) {
+		return new Candidates(filter.queue(), this.deadLetters.matching(filter, kind, retryDigest));
+	}
+
+	private Plan<?> plan(BulkAction request, JobSearch search) {
 		if (request.kind() == BulkAction.Kind.ERASE) {
-			this.erasures.requirePossible(search);
-			return new Plan(request, ErasureSelection.OPERATION_NAME,
-					(action) -> this.erasures.exactMatches(search, action), false,
-					(action) -> this.erasures.finish(search, action));
+			return planErasure(search);
 		}
-		JobSource jobs = jobsMatching(request.kind(), search);
+		Candidates candidates = jobsMatching(request.kind(), search);
 		if (request.kind() == BulkAction.Kind.ABORT) {
-			return plan(BulkAction.abort(latestStartOf(request)),
-					(action) -> this.prefetchedJobs.afterNodesHaveReported(jobs, action));
+			return new Plan<>(request, OPERATION_NAME, candidates.queue(),
+					(action) -> this.prefetchedJobs.afterNodesHaveReported(candidates.jobs(), action), false,
+					this::finish);
 		}
-		return plan(request, (action) -> jobs);
+		return plan(request, candidates);
+	}
+
+	private Plan<ErasureCount> planErasure(JobSearch search) {
+		this.erasures.requirePossible(search);
+		return new Plan<>(BulkAction.erase(), ErasureSelection.OPERATION_NAME, search.filter().queue(),
+				(action) -> this.erasures.exactMatches(search, action), false,
+				(action) -> this.erasures.finish(search, action));
+	}
+
+	private Plan<BulkProgress> plan(BulkAction request, DeadLetterFilter filter) {
+		if (!actsOnDeadLetters(request.kind())) {
+			throw new InvalidRequestException("action", "retry, redrive or dismiss for dead letters",
+					request.kind().label());
+		}
+		return plan(request, lettersMatching(request.kind(), filter, null));
+	}
+
+	private Plan<BulkProgress> plan(BulkAction request, Candidates candidates) {
+		return new Plan<>(request, OPERATION_NAME, candidates.queue(), (action) -> candidates.jobs(),
+				request.kind() == BulkAction.Kind.RETRY, this::finish);
+	}
+
+	private BulkProgress finish(PreparedAction action) {
+		SideEffects.Counted effects = this.sideEffects.count(action, OPERATION_NAME);
+		List<Consequence> consequences = new ArrayList<>(effects.consequences());
+		consequences.addAll(action.countPosition().leftOut());
+		return this.selection.finish(action, effects.relatives(), OPERATION_NAME)
+			.withConsequences(consequences)
+			.withIneligibleCountFrom(action.countPosition().found());
+	}
+
+	private boolean actsOnDeadLetters(BulkAction.Kind kind) {
+		return this.operations.of(kind).effect() == BulkOperation.Effect.RECOVERS;
+	}
+
+	private <T extends BulkProgress> T countAll(Plan<T> plan) {
+		PreparedAction action = begin(plan);
+		while (action.countPosition().stage() != Stage.FINISH) {
+			action = advance(plan, action, () -> false);
+		}
+		return plan.finish().apply(action);
+	}
+
+	private PartialCount run(Plan<?> plan, @Nullable UUID unfinished, BooleanSupplier timeIsUp) {
+		PreparedAction action = (unfinished != null)
+				? this.selection.findUnfinished(unfinished, plan.request().kind(), plan.name()) : begin(plan);
+		while (action.countPosition().stage() != Stage.FINISH) {
+			action = advance(plan, action, timeIsUp);
+			if (timeIsUp.getAsBoolean()) {
+				return new PartialCount(action, false);
+			}
+		}
+		return new PartialCount(plan.finish().apply(action), true);
+	}
+
+	private PreparedAction begin(Plan<?> plan) {
+		BulkAction request = plan.request();
+		return this.selection.begin(
+				(request.kind() == BulkAction.Kind.ABORT) ? BulkAction.abort(latestStartOf(request)) : request,
+				plan.queue(), plan.name());
 	}
 
 	// Limits an abort to attempts that have started by now, because the operator's
@@ -117,53 +206,14 @@ public final class BulkCounts {
 		return (given != null && given.isBefore(now)) ? given : now;
 	}
 
-	private Plan plan(BulkAction request, DeadLetterFilter filter) {
-		if (!actsOnDeadLetters(request.kind())) {
-			throw new InvalidRequestException("action", "retry, redrive or dismiss for dead letters",
-					request.kind().label());
-		}
-		return plan(request, (action) -> this.deadLetters.matching(filter, request.kind(), null));
-	}
-
-	private Plan plan(BulkAction request, Function<PreparedAction, JobSource> jobs) {
-		return new Plan(request, OPERATION_NAME, jobs, request.kind() == BulkAction.Kind.RETRY, this::finish);
-	}
-
-	private BulkProgress finish(PreparedAction action) {
-		SideEffects.Counted effects = this.sideEffects.count(action, OPERATION_NAME);
-		return this.selection.finish(action, effects.relatives(), OPERATION_NAME)
-			.withConsequences(effects.consequences())
-			.withIneligibleCountFrom(action.countPosition().found());
-	}
-
-	private boolean actsOnDeadLetters(BulkAction.Kind kind) {
-		return this.operations.of(kind).effect() == BulkOperation.Effect.RECOVERS;
-	}
-
-	private BulkProgress countAll(Plan plan) {
-		return run(plan, null, () -> false).action();
-	}
-
-	private PartialCount run(Plan plan, @Nullable UUID unfinished, BooleanSupplier timeIsUp) {
-		PreparedAction action = (unfinished != null)
-				? this.selection.findUnfinished(unfinished, plan.request().kind(), plan.name())
-				: this.selection.begin(plan.request(), plan.name());
-		while (action.countPosition().stage() != Stage.FINISH) {
-			action = advance(plan, action, timeIsUp);
-			if (timeIsUp.getAsBoolean()) {
-				return new PartialCount(action, false);
-			}
-		}
-		return new PartialCount(plan.finish().apply(action), true);
-	}
-
-	private PreparedAction advance(Plan plan, PreparedAction action, BooleanSupplier timeIsUp) {
+	private PreparedAction advance(Plan<?> plan, PreparedAction action, BooleanSupplier timeIsUp) {
 		CountPosition position = action.countPosition();
 		if (position.stage() == Stage.SELECT) {
 			Page<UUID> page = plan.jobs().apply(action).readPage(position.after());
 			return this.selection.step(action, plan.name(), (jdbc) -> {
-				this.selection.addEligibleJobs(jdbc, action, page.items());
-				return position.plusFound(page.items().size()).advanceTo(page.next(), Stage.ORDER);
+				BulkOperation.Screening jobs = this.operations.of(action.kind()).screen(jdbc, action, page.items());
+				this.selection.addEligibleJobs(jdbc, action, jobs.passed());
+				return position.plusFound(page.items().size(), jobs.leftOut()).advanceTo(page.next(), Stage.ORDER);
 			});
 		}
 		if (position.stage() == Stage.ORDER) {
@@ -179,14 +229,16 @@ public final class BulkCounts {
 	/**
 	 * The parts of a count that depend on the kind of action.
 	 *
+	 * @param <T> the type of the finished count
 	 * @param request the action
 	 * @param name the name of the operation, for messages
+	 * @param queue the queue that is searched, {@code null} for any
 	 * @param jobs supplies the candidates for the stored action
 	 * @param listsRelatives whether the count has the stage {@link Stage#RELATIVES}
 	 * @param finish runs the last stage
 	 */
-	private record Plan(BulkAction request, String name, Function<PreparedAction, JobSource> jobs,
-			boolean listsRelatives, Function<PreparedAction, BulkProgress> finish) {
+	private record Plan<T extends BulkProgress>(BulkAction request, String name, @Nullable String queue,
+			Function<PreparedAction, JobSource> jobs, boolean listsRelatives, Function<PreparedAction, T> finish) {
 	}
 
 }

@@ -20,6 +20,14 @@ interface BulkOperation {
 	Effect effect();
 
 	/**
+	 * While jobs are counted, sort out those that only this operation knows to be
+	 * ineligible.
+	 */
+	default Screening screen(SchemaJdbc jdbc, PreparedAction action, List<UUID> jobIds) {
+		return new Screening(jobIds, List.of());
+	}
+
+	/**
 	 * Try to lock jobs whose handlers may hold these locks themselves.
 	 * @return whether all that the operation needs is locked; if not, nothing is, and the
 	 * caller waits for the jobs as usual
@@ -89,6 +97,15 @@ interface BulkOperation {
 			return this == RECOVERS || this == ERASES;
 		}
 
+	}
+
+	/**
+	 * The result of {@link #screen}.
+	 *
+	 * @param passed the jobs that may be selected
+	 * @param leftOut the others, by reason
+	 */
+	record Screening(List<UUID> passed, List<CountedConsequence> leftOut) {
 	}
 
 	/**

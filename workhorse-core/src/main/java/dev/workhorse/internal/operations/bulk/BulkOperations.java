@@ -32,6 +32,8 @@ record BulkOperations(Retries retries, Redrives redrives, Dismissals dismissals,
 			case PURGE -> new BulkPurge(this.wakeUps);
 			case RUN_NOW -> new BulkRunNow(this.wakeUps);
 			case RESCHEDULE -> new BulkReschedule(this.wakeUps);
+			case CHANGE_PRIORITY -> new BulkChangePriority(this.wakeUps);
+			case MOVE -> new BulkMove(this.wakeUps);
 			case RETRY -> new BulkRetry(this.retries);
 			case REDRIVE -> new BulkRedrive(this.redrives);
 			case ERASE -> new BulkErase(this.wakeUps);

@@ -1,7 +1,15 @@
 package dev.workhorse.internal.operations.bulk;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.workhorse.Labeled;
 import org.jspecify.annotations.Nullable;
 
@@ -13,33 +21,41 @@ import org.jspecify.annotations.Nullable;
  * @param stage what to do next
  * @param found how many jobs the search has found, including ineligible ones
  * @param after the cursor within the stage, {@code null} at its start
+ * @param leftOut the ineligible jobs for which the operation has given a reason
  */
-record CountPosition(Stage stage, long found, @Nullable String after) {
+record CountPosition(Stage stage, long found, @Nullable String after, List<CountedConsequence> leftOut) {
 
-	static final CountPosition START = new CountPosition(Stage.SELECT, 0, null);
+	static final CountPosition START = new CountPosition(Stage.SELECT, 0, null, List.of());
 
 	static CountPosition read(JsonNode stored) {
+		List<CountedConsequence> leftOut = new ArrayList<>();
+		stored.path("leftOut").forEach((jobs) -> leftOut.add(CountedConsequence.read(jobs)));
 		return new CountPosition(Labeled.of(Stage.class, stored.path("stage").asText()), stored.path("found").asLong(),
-				stored.path("after").textValue());
+				stored.path("after").textValue(), List.copyOf(leftOut));
 	}
 
 	String toJson() {
-		return JsonNodeFactory.instance.objectNode()
+		ObjectNode stored = JsonNodeFactory.instance.objectNode()
 			.put("stage", this.stage.label())
 			.put("found", this.found)
-			.put("after", this.after)
-			.toString();
+			.put("after", this.after);
+		ArrayNode reasons = stored.putArray("leftOut");
+		this.leftOut.forEach((jobs) -> jobs.writeTo(reasons.addObject()));
+		return stored.toString();
 	}
 
-	CountPosition plusFound(long jobs) {
-		return new CountPosition(this.stage, this.found + jobs, this.after);
+	CountPosition plusFound(long jobs, List<CountedConsequence> leftOutOfThem) {
+		Map<String, CountedConsequence> byKind = new TreeMap<>();
+		Stream.concat(this.leftOut.stream(), leftOutOfThem.stream())
+			.forEach((some) -> byKind.merge(some.kind(), some, CountedConsequence::plus));
+		return new CountPosition(this.stage, this.found + jobs, this.after, List.copyOf(byKind.values()));
 	}
 
 	/**
 	 * Move on within the stage, or to the next stage if there is no cursor.
 	 */
 	CountPosition advanceTo(@Nullable String cursor, Stage nextStage) {
-		return new CountPosition((cursor != null) ? this.stage : nextStage, this.found, cursor);
+		return new CountPosition((cursor != null) ? this.stage : nextStage, this.found, cursor, this.leftOut);
 	}
 
 	/**

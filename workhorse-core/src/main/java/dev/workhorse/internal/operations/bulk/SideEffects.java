@@ -112,7 +112,7 @@ final class SideEffects {
 	 */
 	long countAffectedJobs(BulkAction request, JobSource jobs) {
 		BulkOperation operation = this.operations.of(request.kind());
-		MapSqlParameterSource values = PreparedAction.of(request).values();
+		MapSqlParameterSource values = PreparedAction.of(request, null).values();
 		AtomicLong single = new AtomicLong();
 		Set<UUID> related = new HashSet<>();
 		jobs.forEachPage((ids) -> {

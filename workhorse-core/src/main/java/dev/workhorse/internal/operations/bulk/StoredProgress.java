@@ -5,7 +5,6 @@ import java.math.BigDecimal;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.workhorse.internal.json.JsonText;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
@@ -24,11 +23,7 @@ record StoredProgress(@Nullable CountPosition counting, long askedToStop, @Nulla
 
 	static final StoredProgress UNCOUNTED = new StoredProgress(CountPosition.START, 0, null);
 
-	static StoredProgress read(@Nullable String criteria) {
-		if (criteria == null) {
-			return new StoredProgress(null, 0, null);
-		}
-		JsonNode stored = JsonText.read(criteria);
+	static StoredProgress read(JsonNode stored) {
 		JsonNode key = stored.path("reached");
 		return new StoredProgress((stored.has("counting")) ? CountPosition.read(stored.get("counting")) : null,
 				stored.path("askedToStop").asLong(),
@@ -38,7 +33,7 @@ record StoredProgress(@Nullable CountPosition counting, long askedToStop, @Nulla
 	/**
 	 * Return the JSON to store after a slice.
 	 */
-	@Nullable String toJson() {
+	String toJson() {
 		ObjectNode stored = JsonNodeFactory.instance.objectNode();
 		if (this.askedToStop > 0) {
 			stored.put("askedToStop", this.askedToStop);
@@ -46,7 +41,7 @@ record StoredProgress(@Nullable CountPosition counting, long askedToStop, @Nulla
 		if (this.reached != null) {
 			stored.putArray("reached").add(this.reached.turn()).add(this.reached.place().toPlainString());
 		}
-		return (stored.isEmpty()) ? null : stored.toString();
+		return stored.toString();
 	}
 
 	/**

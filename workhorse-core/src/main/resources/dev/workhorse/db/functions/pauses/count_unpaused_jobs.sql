@@ -14,16 +14,7 @@ as $$
 with recursive head (of_queue, row_no) as (
   select cast('' as text), 0
   union all
-  select next.queue, head.row_no + 1
-  from head
-  cross join lateral (
-    select job_run.queue
-    from workhorse.job_run
-    where job_run.state = 'ready' and job_run.queue > head.of_queue
-    order by job_run.queue
-    limit 1
-  ) as next
-  where head.row_no < 1000
+  \ir ../../../internal/operations/query/ready-queues.part.sql
 )
 select scanned.queue, scanned.type, count(*)
 from (

@@ -19,23 +19,16 @@ counted as materialized (
   union all
   select * from workhorse.count_unpaused_jobs(:max_rows) where (select true from pause)
 ),
-head (queue, row_no) as (
+head (of_queue, row_no) as (
   select cast('' as text), 0 where (select sum(counted.jobs) from counted) >= :max_rows
   union all
-  select next.queue, head.row_no + 1
-  from head
-  cross join lateral (
-    select job_run.queue
-    from workhorse.job_run
-    where job_run.state = 'ready' and job_run.queue > head.queue
-    order by job_run.queue
-    limit 1
-  ) as next
-  where head.row_no < 1000
+  \ir ready-queues.part.sql
 ),
 sampled as (
   select run.queue, run.type, count(*) as jobs
-  from (select head.queue, job.* from head cross join lateral workhorse.unparked_jobs(head.queue, 100) as job) as run
+  from (
+    select head.of_queue as queue, job.* from head cross join lateral workhorse.unparked_jobs(head.of_queue, 100) as job
+  ) as run
   where not
     \ir ../../worker/pause/job-is-paused.part.sql
   group by run.queue, run.type

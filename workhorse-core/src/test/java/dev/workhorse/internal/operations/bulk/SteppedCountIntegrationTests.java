@@ -153,7 +153,7 @@ class SteppedCountIntegrationTests extends AbstractStoreTests {
 			this.jobs.runNow(job, ADA);
 			return new Page<>(List.of(job), null);
 		};
-		BulkProgress finished = counts.count(BulkAction.cancel(), overtaken);
+		BulkProgress finished = counts.count(BulkAction.cancel(), new Candidates(null, overtaken));
 		assertThat(List.of(finished.total(), finished.ineligible())).containsExactly(1L, 0L);
 	}
 
@@ -221,7 +221,8 @@ class SteppedCountIntegrationTests extends AbstractStoreTests {
 			database.jdbc().update("delete from workhorse.bulk_action");
 			return new Page<>(List.of(job), null);
 		};
-		assertRefused(() -> SteppedCount.countsOf(this.node).count(BulkAction.cancel(), discardedMeanwhile));
+		assertRefused(() -> SteppedCount.countsOf(this.node)
+			.count(BulkAction.cancel(), new Candidates(null, discardedMeanwhile)));
 		assertNothingIsLeft();
 	}
 
