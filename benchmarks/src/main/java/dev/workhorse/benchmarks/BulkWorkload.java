@@ -150,7 +150,8 @@ final class BulkWorkload implements Workload {
 			List<BulkAction> actions = new ArrayList<>(List.of(BulkAction.cancel(), BulkAction.purge(),
 					BulkAction.erase(), BulkAction.retry(), BulkAction.redrive(), BulkAction.dismiss()));
 			if (this == INDEPENDENT) {
-				actions.addAll(List.of(rescheduleToTomorrow(), BulkAction.runNow()));
+				actions.addAll(List.of(rescheduleToTomorrow(), BulkAction.runNow(), BulkAction.moveTo("other"),
+						BulkAction.changePriorityTo(1)));
 			}
 			return actions;
 		}

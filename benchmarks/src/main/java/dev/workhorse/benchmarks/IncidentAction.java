@@ -2,6 +2,7 @@ package dev.workhorse.benchmarks;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
@@ -17,6 +18,12 @@ enum IncidentAction {
 
 	/** <em>Cancel</em>, in the list of jobs that the overview links to. */
 	CANCEL(IncidentJobs.RETRYING, "cancel", "cancelled", "job_outcome where state = 'cancelled'"),
+
+	/** <em>Move</em>, in the same list. */
+	MOVE(IncidentJobs.RETRYING, "move", "moved", "job_run where queue = 'other'"),
+
+	/** <em>Change priority</em>, in the same list. */
+	CHANGE_PRIORITY(IncidentJobs.RETRYING, "change-priority", "priority-changed", "job_run where priority = 1"),
 
 	/** <em>Run again</em>, for an error under <em>Failed</em>. */
 	RUN_AGAIN(IncidentJobs.FAILED, "prepare-retry", "retried", "job_run where state = 'ready'"),
@@ -64,8 +71,18 @@ enum IncidentAction {
 					group.required("errorName").asString(), "until", until.truncatedTo(ChronoUnit.MILLIS).toString());
 		}
 		JsonNode group = retryingGroup(page.get("issues"));
-		return Map.of("action", this.countAction, "retrying", "true", "type", group.required("type").asString(),
-				"errorType", group.required("errorName").asString());
+		Map<String, String> request = new HashMap<>(Map.of("action", this.countAction, "retrying", "true", "type",
+				group.required("type").asString(), "errorType", group.required("errorName").asString()));
+		request.putAll(target());
+		return request;
+	}
+
+	private Map<String, String> target() {
+		return switch (this) {
+			case MOVE -> Map.of("toQueue", "other");
+			case CHANGE_PRIORITY -> Map.of("priority", "1");
+			default -> Map.of();
+		};
 	}
 
 	private static JsonNode retryingGroup(JsonNode issues) {
