@@ -162,12 +162,12 @@ class CulpritsPageIntegrationTests {
 		enqueue("import", "slow", 30, EnqueueOptions.defaults());
 		enqueue("mail", "quick", 2, EnqueueOptions.defaults());
 		fallBehind(4, FOUR_SLOTS, "workhorse.worker.queues.other.concurrency=1");
-		this.issues.read("late", NextStep.FLOODING_TYPE, "import");
+		this.issues.read("late", NextStep.MOVABLE_FLOOD, "import");
 		assertThat(this.browser.text()).contains("The type import has 92%")
 			.containsOnlyOnce("@ConcurrencyKey")
 			.doesNotContain("concurrencyKey");
 		view("26 jobs found.");
-		this.issues.read("late", NextStep.FLOODING_TYPE, "import");
+		this.issues.read("late", NextStep.MOVABLE_FLOOD, "import");
 		takeStep("Pause type…");
 		confirmPause();
 		assertThat(this.jobs.partPauses().list()).extracting(PartPause::part)

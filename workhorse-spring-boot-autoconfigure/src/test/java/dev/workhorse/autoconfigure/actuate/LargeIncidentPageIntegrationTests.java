@@ -133,6 +133,25 @@ class LargeIncidentPageIntegrationTests {
 		assertThat(browser.takeComplaints()).singleElement().asString().contains("status of 400");
 	}
 
+	@Test
+	void countStartsAgainIfTheTargetIsChangedAfterAFailedRequest() throws Exception {
+		BulkSlices.setJobsPerSlice(1);
+		retry("mail", 60);
+		this.jdbc.execute(SLOW_PAGES);
+		Browser browser = page.open("jobs?type=mail");
+		browser.click("Change priority…");
+		browser.run(LOST_ANSWER.formatted("++counts === 2"));
+		browser.fill("Priority", "5");
+		browser.click("Continue");
+		browser.awaitText("status 502");
+		browser.fill("Priority", "9");
+		browser.click("Continue");
+		browser.awaitText("Change the priority of 60 jobs to 9?");
+		page.completeBulkAction("Change the priority of 60 jobs");
+		assertThat(this.jdbc.queryForList("select priority from workhorse.job_run", Integer.class)).containsOnly(9);
+		Polling.await("both counts to be discarded").until(() -> count("bulk_action") == 0);
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "true", "++counts % 2", "++counts > 1" })
 	void actionWorksWhileOlderNodesAnswer(String olderNodeAnswers) throws Exception {
@@ -147,14 +166,26 @@ class LargeIncidentPageIntegrationTests {
 	@Test
 	void cappedNumbersAndTimesSaySo() throws Exception {
 		fail("mail", 10_001, "1 minute");
+		this.jdbc.update("""
+				insert into workhorse.job_failure (job_id, failure_job_id, compensated_at)
+				select job_id, gen_random_uuid(), now() from workhorse.job_outcome limit 100""");
 		Browser browser = page.open("overview");
 		assertThat(browser.awaitText("10,000+ × mail failed")).contains("failed since at least");
-		assertThat(page.unfoldIssues()).contains("Run 10,000+ again…");
+		assertThat(page.unfoldIssues()).containsPattern("Run 9,90[01]\\+ again…")
+			.containsPattern("At least (99|100) jobs cannot run again");
+		this.jdbc.update("delete from workhorse.job_failure");
 		browser.awaitText("Failed 10,000+");
 		browser.click("Failed");
 		assertThat(browser.awaitText("Only the latest failures were read")).contains("Run 10,000+ again…",
 				"since at least", "Failed 10,000+");
 		page.inspect("failed-capped");
+	}
+
+	@Test
+	void cappedFailedAttemptsHaveAPlus() throws Exception {
+		retry("mail", 10_001);
+		page.open("overview").awaitText("10,000+");
+		assertThat(page.unfoldIssues()).contains("10,000+ failed attempts in the last hour");
 	}
 
 	@Test
@@ -213,6 +244,18 @@ class LargeIncidentPageIntegrationTests {
 						insert into workhorse.job_outcome (job_id, state, attempt, finished_at, error)
 						select id, 'failed', 1, created_at, '{"type": "Busy"}' from job""",
 				type, jobs, ago);
+	}
+
+	private void retry(String type, int jobs) {
+		fail(type, jobs, "10 minutes");
+		this.jdbc.update("""
+				with failed as (delete from workhorse.job_outcome returning *),
+				failure as (
+				  insert into workhorse.job_event (job_id, at, kind, attempt, details)
+				  select job_id, finished_at, 'attempt-failed', 1, error from failed
+				)
+				insert into workhorse.job_run (job_id, queue, type, state, priority, run_at, attempt)
+				select job_id, 'default', ?, 'scheduled', 0, now() + interval '1 hour', 1 from failed""", type);
 	}
 
 	private long count(String table) {

@@ -43,7 +43,7 @@ final class MissingHandlers {
 		}
 		String queue = unhandled.queue();
 		return closestKnownName(queue, handling.stream().map(WorkerNode::queues))
-			.map((similar) -> NextStep.MISSPELT_QUEUE.advice(queue, similar))
+			.map((similar) -> NextStep.MISSPELT_QUEUE.advice(queue, similar).movingTo(similar))
 			.orElse(NextStep.UNSERVED_QUEUE.advice(queue));
 	}
 

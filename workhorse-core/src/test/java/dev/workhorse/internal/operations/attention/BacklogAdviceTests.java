@@ -1,19 +1,26 @@
 package dev.workhorse.internal.operations.attention;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
 import dev.workhorse.internal.operations.shares.QueueShares;
 import dev.workhorse.internal.operations.shares.Share;
 import dev.workhorse.internal.operations.shares.Shares;
+import dev.workhorse.operations.JobHold;
 import dev.workhorse.operations.QueueLimits;
 import dev.workhorse.operations.QueueTuning;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import org.springframework.util.StringUtils;
+
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for {@link BacklogAdvice}, in a queue with 16 slots and one job type.
@@ -47,10 +54,37 @@ class BacklogAdviceTests {
 		BacklogAdvice advice = new BacklogAdvice(new QueueShares(shares(ready), shares(running)),
 				new Tuning(limits, false, QueueLimits.none(), limits, List.of()), new Backlog(null, true, 16),
 				List.of());
-		assertThat(advice.advice(() -> true).kind()).as(name).isEqualTo(step);
+		assertThat(advice.advice(() -> true, (type) -> false).kind()).as(name).isEqualTo(step);
 		assertThat(advice.culprit()
 			.filter((found) -> found.dimension() == Culprit.Dimension.KEY)
 			.map((key) -> key.share().name())).isEqualTo(Optional.ofNullable(culprit));
+	}
+
+	// The oldest ready job belongs to the key a, which its own rate holds back.
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', useHeadersInDisplayName = true, textBlock = """
+			case                        | ready           | running         | rates   | concurrencies | step
+			slowed key with the backlog | a:900 b:20      | b:2             | a       |               | KEY_AT_LIMIT
+			all keys at their own rates | a:9 b:9 c:9 d:9 | b:1             | a b c d |               | KEY_AT_LIMIT
+			the others lack slots       | a:9 b:9 c:9 d:9 | b:6 c:5 d:5     | a       |               | LATE
+			two keys that lack slots    | a:550 b:450     | a:8 b:8         | a       |               | LATE
+			another key floods          | b:900 a:20      | b:16            | a       |               | TAKE_TURNS
+			slow key, own concurrency   | a:700 b:100     | b:15 a:1        | a       | b             | LOWER_OWN_LIMIT
+			slow key, only an own rate  | a:700 b:100     | b:15 a:1        | a b     |               | TAKE_TURNS
+			""")
+	void stepReachesKeysWithLimitsOfTheirOwn(String name, String ready, String running, String rates,
+			String concurrencies, NextStep step) {
+		JobHold hold = mock();
+		given(hold.kind()).willReturn("rate-limit-per-key");
+		given(hold.name()).willReturn("own");
+		QueueLimits none = QueueLimits.none();
+		BacklogAdvice advice = new BacklogAdvice(new QueueShares(shares(ready), shares(running)),
+				new Tuning(none, false, none, none, List.of()), new Backlog(null, true, 16), List.of(hold));
+		KeysWithOwnLimits own = new KeysWithOwnLimits(keys(rates + " " + Objects.toString(concurrencies, "")),
+				keys(Objects.toString(concurrencies, "")));
+		assertThat(advice.adviceForOwnLimits(own).orElseGet(() -> advice.advice(() -> true, (type) -> false)).kind())
+			.as(name)
+			.isEqualTo(step);
 	}
 
 	@ParameterizedTest
@@ -60,6 +94,10 @@ class BacklogAdviceTests {
 		BacklogAdvice advice = new BacklogAdvice(new QueueShares(shares(ready), shares("b:16")),
 				new Tuning(none, false, none, none, List.of()), new Backlog(null, true, 16), List.of());
 		assertThat(advice.pausedCulprit((job) -> sampledJobIsPaused).isPresent()).isEqualTo(expected);
+	}
+
+	private static Set<String> keys(String names) {
+		return Set.of(StringUtils.tokenizeToStringArray(names, " "));
 	}
 
 	private static Shares shares(String byKey) {

@@ -5,7 +5,7 @@ import { count, many, number, since } from './format.js';
 import { ErrorText } from './error.js';
 import { link } from './route.js';
 import { JobLink, Time } from './parts.js';
-import { identity, situation } from './incidents.js';
+import { identity, situation, typeOf } from './incidents.js';
 import { lingering } from './lingering.js';
 import { outlook } from './backlog.js';
 import { BulkButton, failedWithPrerequisite } from './bulk.js';
@@ -35,6 +35,17 @@ const abort = ({ queue, details, culprit }) => html`
 
 /** @param {Issue} issue */
 const abortUnlessRemedy = (issue) => issue.details && issue.advice.remedy !== 'abort' && abort(issue);
+
+/** Moves the jobs of the issue's type out of its queue. @param {Issue} issue */
+function move(issue) {
+  const toQueue = issue.page?.toQueue;
+  return html`
+    <${BulkButton} action="move" filter=${{ queue: issue.queue, type: typeOf(issue) }} target=${toQueue && { toQueue }}
+      label=${toQueue ? `Move to '${toQueue}'…` : undefined} />`;
+}
+
+/** @param {Issue} issue */
+const moveUnlessRemedy = (issue) => issue.page?.offersMove && issue.advice.remedy !== 'move' && move(issue);
 
 /** The situations whose step can name jobs. In other steps, an id is part of a name, such as a node's or a schedule's. */
 const NAMING_JOBS = ['late-behind-key', 'recurring', 'crashing'];
@@ -161,6 +172,7 @@ const REMEDIES = {
   'take-turns': ({ queue, backlog }) => html`<${TakeTurns} queue=${queue} limit=${backlog?.suggestedLimitPerKey} />`,
   pause: pauseCulprit,
   abort,
+  move,
   resume: ({ culprit }) => look(link('pauses', null, { queue: culprit?.queue }), 'Show pauses'),
   'end-subscription': ({ type }) => look(link('subscriptions', null, { type }), 'Show subscriptions'),
   'look-at-children': ({ details }) => look(link('job', details.latestJob), 'Show children'),
@@ -197,6 +209,6 @@ export function entry(issue, queues, nodes) {
     facts: issue.culprit?.kind === 'type' ? [advice.facts, culprit, parts.facts] : [culprit, advice.facts, parts.facts],
     step: NAMING_JOBS.includes(situation(issue)) ? withJobLinks(advice.step) : advice.step,
     more: [advice.more, parts.more],
-    buttons: [advice.remedy && REMEDIES[advice.remedy]?.(issue), parts.buttons, otherPauses(issue)],
+    buttons: [advice.remedy && REMEDIES[advice.remedy]?.(issue), parts.buttons, moveUnlessRemedy(issue), otherPauses(issue)],
   };
 }

@@ -51,7 +51,8 @@ export function JobActions({ found, picked, clear }) {
   // An erasure does not accept a search in errors or by a job's key, and selected rows are identified by their ids.
   const erased = without(scope, 'keyOf', ...(scope.onlyInErrors ? ['q', 'onlyInErrors'] : []));
   const scopeOf = (/** @type {string} */ action) => (action === 'erase' ? erased : scope);
-  const buttons = actions.map((action) => html`<${BulkButton} key=${action} action=${action} filter=${scopeOf(action)} onDone=${clear} />`);
+  const types = [...new Set((selects ? picked : found.items).map(({ type }) => type))];
+  const buttons = actions.map((action) => html`<${BulkButton} key=${action} action=${action} filter=${scopeOf(action)} types=${types} onDone=${clear} />`);
   if (selects) {
     return html`
       <div class="job-actions selected" role="group" aria-label="Actions">

@@ -140,6 +140,8 @@ function Actions({ job }) {
       ${isOpen && !dismissed && html`<${Dismiss} run=${recover} final=${Boolean(failureOf)} />`}
       ${(state === 'scheduled' || state === 'waiting') && html`<${Act} label="Run now…" title="Run the job now?" confirm="Run now"
         text="Skips its delay or sleep. It still has to wait for events, signals, other jobs and queue limits." run=${run('run-now')} />`}
+      ${isLive && html`<${BulkButton} action="change-priority" filter=${{ ids: id }} />`}
+      ${isLive && state !== 'running' && html`<${BulkButton} action="move" filter=${{ ids: id, queue: job.queue, type }} />`}
       ${state === 'running' && html`<${BulkButton} action="abort" filter=${{ ids: id, startedBy: job.startedAt }} />`}
       ${isLive && html`<${Act} danger label="Cancel…" title="Cancel the job?" confirm="Cancel the job"
         text=${state === 'running' ? 'Its handler is asked to stop.' : 'It will not run.'} fields=${ending} run=${run('cancel')} />`}

@@ -8,6 +8,7 @@ import java.util.function.Function;
 
 import dev.workhorse.autoconfigure.internal.endpoint.route.ExtendedDescriptor;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Parameter;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
 import dev.workhorse.internal.operations.bulk.BulkCounts;
 import dev.workhorse.internal.operations.bulk.PartialCount;
@@ -46,6 +47,13 @@ public final class BulkPreparation {
 	public BulkPreparation(Workhorse workhorse, Jobs jobs) {
 		this.workhorse = workhorse;
 		this.jobs = jobs;
+	}
+
+	/**
+	 * Declare the route that counts the jobs of a search for an action.
+	 */
+	static Route.Builder route(String action) {
+		return Route.post("bulk-actions", action).reading(JobCriteria.SEARCH_PARAMETERS).reading(COUNT_FROM).httpOnly();
 	}
 
 	/**
