@@ -17,6 +17,7 @@ import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.KeyLimit;
 import dev.workhorse.operations.QueuePart;
 import dev.workhorse.operations.SearchHit;
 import dev.workhorse.recurring.Recurrence;
@@ -111,6 +112,20 @@ class ClosedAccountDocsIntegrationTests {
 		assertThat(storedJobs()).singleElement().asString().doesNotContain("acme");
 		assertThat(jobsOf("acme")).isEmpty();
 		assertThat(done("acme")).hasSize((state == JobState.SUCCEEDED) ? 1 : 0);
+	}
+
+	@Test
+	void limitsOfTheTenantAreRemovedFromAllQueues() {
+		KeyLimit limit = KeyLimit.none().withConcurrency(2);
+		for (String tenant : List.of("acme", "acme-eu")) {
+			this.jobs.keyLimits().set("reports", tenant, limit, AUDIT);
+			this.jobs.keyLimits().override("reports", tenant, limit, AUDIT);
+			this.jobs.keyLimits().set("exports", tenant, limit, AUDIT);
+			this.jobs.keyLimits().override("default", tenant, limit, AUDIT);
+		}
+		new Accounts(this.jobs, this.schedules).close("acme", AUDIT);
+		assertThat(this.jdbc.queryForList("select concurrency_key from workhorse.key_limit", String.class))
+			.containsExactly("acme-eu", "acme-eu", "acme-eu");
 	}
 
 	@Test
