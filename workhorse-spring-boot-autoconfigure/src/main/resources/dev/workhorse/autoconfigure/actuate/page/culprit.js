@@ -7,6 +7,7 @@ import { many, number } from './format.js';
 import { PauseKey } from './pause-key.js';
 import { PauseTypeInQueue } from './pause-part.js';
 import { Act } from './question.js';
+import { SlowDown } from './slow-down.js';
 
 /**
  * @typedef {{ kind: 'key' | 'type' | 'node', name: string, measure: string, count: number, sampled: number, capped: boolean,
@@ -67,11 +68,22 @@ export function culpritFacts(issue, nodes) {
  */
 export const jobsOf = (culprit) => culprit && (culprit.kind === 'key' ? { keyOf: culprit.jobId } : { [culprit.kind]: culprit.name });
 
-/** @param {import('./incidents.js').Issue} issue */
-export function pauseCulprit({ queue, type, culprit }) {
+/** @param {Culprit} culprit */
+const jobOfKey = ({ jobId, queue, name }) => ({ id: jobId, queue, concurrencyKey: name });
+
+/** Takes the step that advises to override a key's own concurrency. @param {import('./incidents.js').Issue} issue */
+export const slowDownCulprit = ({ culprit, backlog }) => culprit && html`<${SlowDown} job=${jobOfKey(culprit)} suggested=${backlog?.suggestedLimitPerKey} />`;
+
+/**
+ * The button that pauses a culprit. A key can also be slowed down, so that button follows, unless it is the issue's step.
+ * @param {import('./incidents.js').Issue} issue
+ */
+export function pauseCulprit({ queue, type, culprit, advice }) {
   if (culprit?.kind === 'key') {
-    return html`<${PauseKey} job=${{ id: culprit.jobId, type, queue: culprit.queue, concurrencyKey: culprit.name }}
-      only=${{ type: Boolean(type), queue: Boolean(queue) }} />`;
+    return [
+      html`<${PauseKey} job=${{ ...jobOfKey(culprit), type }} only=${{ type: Boolean(type), queue: Boolean(queue) }} />`,
+      advice.remedy !== 'slow-down' && html`<${SlowDown} job=${jobOfKey(culprit)} />`,
+    ];
   }
   return culprit?.kind === 'type' && html`<${PauseTypeInQueue} type=${culprit.name} queue=${culprit.queue} />`;
 }

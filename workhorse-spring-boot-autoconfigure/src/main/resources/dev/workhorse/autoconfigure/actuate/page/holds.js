@@ -5,6 +5,7 @@ import { ConcurrencyKey, KeyLink } from './concurrency-key.js';
 import { many, number } from './format.js';
 import { JobLink, Time } from './parts.js';
 import { link } from './route.js';
+import { SlowDown } from './slow-down.js';
 
 /**
  * @typedef {{ kind: string, queue: string, name?: string, filter?: object | string, concurrencyKey?: string, limit: number,
@@ -22,8 +23,12 @@ const conditions = ({ filter }) => filter && html` with <code>${typeof filter ==
 /** @param {Hold} hold */
 const key = ({ concurrencyKey, blockedId }) => html`key <${blockedId ? KeyLink : ConcurrencyKey} value=${concurrencyKey ?? ''} jobId=${blockedId} />`;
 
+/** Other kinds use the name for an event, a step or a type. @param {Hold} hold */
+const isOwnLimit = ({ kind, name }) => name === 'own' && ['concurrency-per-key', 'rate-limit-per-key'].includes(kind);
+
 /** @param {Hold} hold */
-const rate = ({ kind, limit, until }) => html`has used its <code>${kind}</code> of ${many(limit, 'start')} until <${Time} at=${until} />`;
+const rate = (hold) => html`has used its ${isOwnLimit(hold) ? 'own rate' : html`<code>${hold.kind}</code>`} of ${
+  many(hold.limit, 'start')} until <${Time} at=${hold.until} />`;
 
 /** @param {Hold} hold */
 function prerequisites({ count, capped, total, group, jobId, name }) {
@@ -55,7 +60,8 @@ const SENTENCES = {
   unhandled: (hold, queue) => html`No running node handles this type in the queue ${queue}.`,
   concurrency: ({ limit }, queue) => html`The queue ${queue} is at capacity: its <code>concurrency</code> allows ${many(limit, 'job')} across all nodes.`,
   'total-concurrency': ({ kind, limit }, queue) => html`The queue ${queue} has reached its <code>${kind}</code> of ${limit}.`,
-  'concurrency-per-key': (hold, queue) => html`The ${key(hold)} has reached the <code>${hold.kind}</code> of ${hold.limit} in ${queue}.${' '}
+  'concurrency-per-key': (hold, queue) => html`The ${key(hold)} has reached ${
+    isOwnLimit(hold) ? 'its own concurrency' : html`the <code>${hold.kind}</code>`} of ${hold.limit} in ${queue}.${' '}
     <${JobLink} id=${hold.jobId}>See a job that holds it<//>.`,
   ordered: (hold, queue) => html`The queue ${queue} is ordered, and <${JobLink} id=${hold.jobId}>another job<//> with the ${key(hold)} comes first.`,
   'rate-limit': (hold, queue) => html`The queue ${queue} ${rate(hold)}.`,
@@ -77,5 +83,13 @@ export const Why = ({ id, holds = [] }) => holds.map((hold, index) => html`${ind
  */
 export const Holds = ({ id, holds }) => holds.length > 0 && html`
   <ul class="concerns" aria-label="Why the job is waiting">
-    ${holds.map((hold) => html`<li><div><p>${sentence({ ...hold, blockedId: id })}</p></div></li>`)}
+    ${holds.map((hold) => html`
+      <li>
+        <div>
+          <p>${sentence({ ...hold, blockedId: id })}</p>
+          ${isOwnLimit(hold) && html`
+            <p class="details">That is the key’s plan or override, which no setting of the queue changes. To start the job sooner, override it with a higher limit.</p>`}
+        </div>
+        ${isOwnLimit(hold) && html`<${SlowDown} label="Override its limits…" job=${{ id, queue: hold.queue, concurrencyKey: hold.concurrencyKey }} />`}
+      </li>`)}
   </ul>`;

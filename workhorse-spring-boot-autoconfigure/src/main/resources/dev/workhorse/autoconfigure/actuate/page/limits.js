@@ -25,7 +25,7 @@ const LIMITS = [
 const PERIODS = { PT1S: 'second', PT1M: 'minute', PT1H: 'hour', PT24H: 'day' };
 
 /** @param {string} period An ISO 8601 duration. */
-const periodName = (period) => PERIODS[period] ?? period.slice(2).toLowerCase();
+export const periodName = (period) => PERIODS[period] ?? period.slice(2).toLowerCase();
 
 /**
  * @param {Limit} limit
@@ -42,21 +42,21 @@ const describeAll = (values) => LIMITS.filter(({ key }) => values[key]).map((lim
  */
 const asConfigured = (limit, { configured }) => describe(limit, configured) ?? (configured.concurrency ? 'no limit' : 'unknown');
 
+/** @param {{ name: string, label: string, period?: string }} props */
+export const PeriodField = ({ name, label, period: current = 'PT1M' }) => html`
+  <select name=${name} aria-label="${label}: period">
+    ${[...new Set([...Object.keys(PERIODS), current])].map((period) => html`
+      <option value=${period} selected=${period === current}>per ${periodName(period)}</option>`)}
+  </select>`;
+
 /** @param {{ limit: Limit, tuning: Tuning }} props */
-function LimitField({ limit, tuning }) {
-  const current = String((limit.period && tuning.effective[limit.period]) ?? 'PT1M');
-  return html`
-    <div class="limit-field">
-      <label>${limit.label}
-        <input type="number" min="1" name=${limit.key} placeholder=${asConfigured(limit, tuning)} defaultValue=${tuning.override[limit.key]} />
-      </label>
-      ${limit.period && html`
-        <select name=${limit.period} aria-label="${limit.label}: period">
-          ${[...new Set([...Object.keys(PERIODS), current])].map((period) => html`
-            <option value=${period} selected=${period === current}>per ${periodName(period)}</option>`)}
-        </select>`}
-    </div>`;
-}
+const LimitField = ({ limit, tuning }) => html`
+  <div class="limit-field">
+    <label>${limit.label}
+      <input type="number" min="1" name=${limit.key} placeholder=${asConfigured(limit, tuning)} defaultValue=${tuning.override[limit.key]} />
+    </label>
+    ${limit.period && html`<${PeriodField} name=${limit.period} label=${limit.label} period=${tuning.effective[limit.period]} />`}
+  </div>`;
 
 /** @param {{ queue: string, tuning: Tuning, close: () => void }} props */
 function OverrideForm({ queue, tuning, close }) {

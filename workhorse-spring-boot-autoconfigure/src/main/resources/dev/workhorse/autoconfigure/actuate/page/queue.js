@@ -5,6 +5,7 @@ import { get, post } from './api.js';
 import { BulkButton } from './bulk.js';
 import { ErrorText } from './error.js';
 import { count, many } from './format.js';
+import { LatestOverrides, loadLatestOverrides } from './key-overrides.js';
 import { Limits } from './limits.js';
 import { JobLink, Time } from './parts.js';
 import { PausePart } from './pause-key.js';
@@ -122,17 +123,18 @@ export const title = ({ name }) => `Queue ${name}`;
 
 /** @param {{ name: string }} route */
 export async function load({ name }) {
-  const [queues, tuning, pauses] = await Promise.all([get('queues'), get(`limits/${name}`), loadPauses({ queue: name })]);
+  const [queues, tuning, pauses, overrides] = await Promise.all([
+    get('queues'), get(`limits/${name}`), loadPauses({ queue: name }), loadLatestOverrides(name)]);
   const listed = withPauses(queues).find(({ queue }) => queue === name);
   if (listed || !queues.capped) {
-    return { queue: listed ?? { queue: name, jobs: {}, nodes: [] }, tuning, pauses };
+    return { queue: listed ?? { queue: name, jobs: {}, nodes: [] }, tuning, pauses, overrides };
   }
   const queue = await get(`queues/${name}`);
-  return { queue: { ...queue, jobs: withRetrying(queue.jobs, queue.retrying) }, tuning, pauses };
+  return { queue: { ...queue, jobs: withRetrying(queue.jobs, queue.retrying) }, tuning, pauses, overrides };
 }
 
-/** @param {{ route: { name: string }, data: { queue: Queue, tuning: import('./limits.js').Tuning, pauses: unknown } }} props */
-export const View = ({ route: { name }, data: { queue, tuning, pauses } }) => html`
+/** @param {{ route: { name: string }, data: { queue: Queue, tuning: import('./limits.js').Tuning, pauses: unknown, overrides: unknown } }} props */
+export const View = ({ route: { name }, data: { queue, tuning, pauses, overrides } }) => html`
   <h1>Queue ${name}</h1>
   <p class="lead">Served by ${many(queue.nodes.length, 'node')}.<${PauseNote} ...${queue} /></p>
   <${PauseCause} error=${queue.paused?.lastError} />
@@ -148,4 +150,5 @@ export const View = ({ route: { name }, data: { queue, tuning, pauses } }) => ht
     ${STATES.map((state) => html`<a href=${link('jobs', null, state === 'retrying' ? { queue: name, retrying: 'true' } : { queue: name, state })}><b>${count(queue.jobs[state])}</b> ${state === 'retrying' ? 'to retry later' : state}</a>`)}
   </div>
   <${PausedParts} pauses=${pauses} />
+  <${LatestOverrides} overrides=${overrides} queue=${name} />
   <${Limits} queue=${name} tuning=${tuning} />`;

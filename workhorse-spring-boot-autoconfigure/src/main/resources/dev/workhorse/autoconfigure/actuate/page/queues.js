@@ -3,6 +3,7 @@
 import { html } from './preact.js';
 import { get } from './api.js';
 import { count, many, number, since } from './format.js';
+import { LatestOverrides, loadLatestOverrides } from './key-overrides.js';
 import { ChangeLimits, LimitSummary } from './limits.js';
 import { Field, Filter, Next } from './parts.js';
 import { PausedPartsMark } from './pauses.js';
@@ -34,7 +35,10 @@ const PAGE_SIZE = 25;
 export const title = () => 'Queues';
 
 /** @param {{ filter: Criteria }} route */
-export const load = ({ filter }) => get('queue-usage', { size: PAGE_SIZE, ...filter });
+export async function load({ filter }) {
+  const [usage, overrides] = await Promise.all([get('queue-usage', { size: PAGE_SIZE, ...filter }), loadLatestOverrides()]);
+  return { ...usage, overrides };
+}
 
 /** @param {Usage} usage */
 function Slots({ queue, nodes, slots: { busy, total, runsBatches } }) {
@@ -78,7 +82,7 @@ function Row(usage) {
     </li>`;
 }
 
-/** @param {{ route: { filter: Criteria }, data: { items: Usage[], total: number, capped: boolean, next?: string } }} props */
+/** @param {{ route: { filter: Criteria }, data: { items: Usage[], total: number, capped: boolean, next?: string, overrides: unknown } }} props */
 export const View = ({ route: { filter }, data }) => html`
   <h1>Queues</h1>
   <p class="lead">${many(data.total, 'queue')}.${data.total > 1 && ' Those with a pause or a long wait come first.'}</p>
@@ -88,4 +92,5 @@ export const View = ({ route: { filter }, data }) => html`
   ${data.capped && html`<p class="hint">Counting stopped early, so queues without a node may be missing.</p>`}
   <${Next} view="queues" filter=${filter} page=${data} first="First" next="Next" />
   <${SharedSlotsHint} />
+  <${LatestOverrides} overrides=${data.overrides} />
   <${HowToAct} />`;
