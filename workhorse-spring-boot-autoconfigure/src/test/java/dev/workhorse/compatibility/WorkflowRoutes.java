@@ -82,6 +82,21 @@ final class WorkflowRoutes {
 		prepare(Map.of("action", "abort", "type", "logging", "startedBy", Instant.now().toString()));
 		startAndCopyJob();
 		pauseAndResumeParts();
+		overrideLimitsOfKeys();
+	}
+
+	private void overrideLimitsOfKeys() {
+		String path = ENDPOINT + "key-limits/" + get("jobs/{keyed}").path("queue").asString();
+		List<Map<String, String>> keys = List.of(Map.of("concurrencyKey", "other"),
+				Map.of("keyOf", this.ids.get("keyed").toString()));
+		for (Map<String, String> key : keys) {
+			Map<String, String> override = new TreeMap<>(key);
+			override.putAll(Map.of("concurrency", "1", "rateLimit", "5", "ratePeriod", "1m", "until", "2130-01-01"));
+			this.responses.act(path, "override", override);
+		}
+		assertThat(this.responses.get(path + "?keyOf={keyed}").has("override")).isTrue();
+		assertThat(get("key-overrides?size=1").has("next")).isTrue();
+		keys.forEach((key) -> this.responses.act(path, "reset", key));
 	}
 
 	private void pauseAndResumeParts() {

@@ -74,7 +74,7 @@ class OwnJobsBeanIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "", "/part-pauses", "/queue-usage", "/key-queues" })
+	@ValueSource(strings = { "", "/part-pauses", "/queue-usage", "/key-queues", "/key-overrides" })
 	void viewsOfThePageLoad(String path) throws Exception {
 		assertThat(get(path)).isNotEmpty();
 	}
@@ -141,7 +141,7 @@ class OwnJobsBeanIntegrationTests {
 		@Bean
 		Jobs jobs(Workhorse workhorse) {
 			InvocationHandler wrapper = (proxy, method, arguments) -> switch (method.getName()) {
-				case "partPauses" -> InvocationHandler.invokeDefault(proxy, method);
+				case "partPauses", "keyLimits" -> InvocationHandler.invokeDefault(proxy, method);
 				case "issues" -> withOwnIssue(workhorse.jobs().issues());
 				case "prepareBulk" -> workhorse.jobs()
 					.prepareBulk((BulkAction) arguments[0], ((JobSearch) arguments[1]).withConcurrencyKey("ours"));

@@ -86,7 +86,7 @@ class SecuredPageIntegrationTests {
 			assertThat(browser.awaitText("All keys")).doesNotContain("Release…");
 			browser.click(job.toString().substring(24));
 			assertThat(browser.awaitText("What happened")).contains("You have read-only access")
-				.doesNotContain("Cancel…", "Copy…", "Pause type…", "Pause key…");
+				.doesNotContain("Cancel…", "Copy…", "Pause type…", "Pause key…", "Slow down…");
 
 			signIn(browser, browser.run("location.href").asText().replace("127.0.0.1", "localhost"), "grace");
 			pauseAndResumeMaskedKey(browser, shop.getBean(Jobs.class));

@@ -179,6 +179,23 @@ class StoresIntegrationTests {
 	}
 
 	@Test
+	void keyIsSlowedDownInTheNamedStoreOnly() throws Exception {
+		String override = "\"action\":\"override\",\"concurrencyKey\":\"noisy\",\"concurrency\":1";
+		assertThat(actOnKey(override, "")).contains("must name one of the job stores");
+		assertThat(actOnKey(override, "?store=globex")).contains("overridden");
+		assertThat(get("workhorse/key-overrides?store=acme")).contains("\"items\":[]");
+		String id = get("workhorse/key-overrides?store=globex").replaceFirst("(?s).*\"id\":(\"[^\"]+\").*", "$1");
+		String reset = "\"action\":\"reset\",\"overrideId\":" + id;
+		assertThat(actOnKey(reset, "?store=acme")).contains("nothing-to-do");
+		assertThat(actOnKey(reset, "?store=globex")).contains("\"outcome\":\"reset\"");
+	}
+
+	private static String actOnKey(String members, String query) throws Exception {
+		return send(request("workhorse/key-limits/default" + query).header("Content-Type", "application/json")
+			.POST(HttpRequest.BodyPublishers.ofString("{" + members + "}")));
+	}
+
+	@Test
 	void pageLooksUpAKeyInTheSelectedStore() throws Exception {
 		for (String store : List.of("acme", "globex")) {
 			String digest = workhorse.inStore(store, () -> workhorse.jobs().explain("orders", "4711")).digest();

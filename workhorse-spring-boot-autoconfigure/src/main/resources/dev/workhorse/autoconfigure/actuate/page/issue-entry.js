@@ -9,7 +9,7 @@ import { identity, situation, typeOf } from './incidents.js';
 import { lingering } from './lingering.js';
 import { outlook } from './backlog.js';
 import { BulkButton, failedWithPrerequisite } from './bulk.js';
-import { TakeTurns, culpritFacts, jobsOf, pauseCulprit } from './culprit.js';
+import { TakeTurns, culpritFacts, jobsOf, pauseCulprit, slowDownCulprit } from './culprit.js';
 import { PauseType } from './pause-part.js';
 import { Pause, PauseCause, PauseDetails, Resume, pausedJobs } from './queue.js';
 import { RunAllAgain, ofGroup } from './recover.js';
@@ -170,6 +170,7 @@ const PARTS = {
 /** @type {Record<string, (issue: Issue) => unknown>} */
 const REMEDIES = {
   'take-turns': ({ queue, backlog }) => html`<${TakeTurns} queue=${queue} limit=${backlog?.suggestedLimitPerKey} />`,
+  'slow-down': slowDownCulprit,
   pause: pauseCulprit,
   abort,
   move,

@@ -26,6 +26,7 @@ import { PauseType } from './pause-part.js';
 import { PausedParts, loadPauses } from './pauses.js';
 import { Dismiss, RunAgain, StartOver } from './recover.js';
 import { SignalWait, UnreadSignals, withSignalWait } from './signals.js';
+import { SlowDown } from './slow-down.js';
 import { Timeline } from './timeline.js';
 import { Waterfall } from './waterfall.js';
 
@@ -170,7 +171,7 @@ function Facts({ job }) {
     queue: html`<a href=${link('queue', job.queue)}>${job.queue}</a>`,
     tags: job.tags.length > 0 && html`<${Tags} tags=${job.tags} />`,
     key: job.key && !isFreedByItsEnd(job) && html`<${Key} ...${job.key} />`,
-    'concurrency key': job.concurrencyKey && html`<${KeyLink} value=${job.concurrencyKey} jobId=${job.id} /> <${PauseKey} job=${job} />`,
+    'concurrency key': job.concurrencyKey && html`<${KeyLink} value=${job.concurrencyKey} jobId=${job.id} /> <${PauseKey} job=${job} /> <${SlowDown} job=${job} />`,
     attempts: `${job.attempt} of ${job.maxAttempts}`,
     postponed: job.postponements > 0 && many(job.postponements, 'time'),
     node: job.node,
