@@ -2,7 +2,7 @@ package dev.workhorse.growth;
 
 import java.util.UUID;
 
-import dev.workhorse.internal.operations.control.KeyOverrides;
+import dev.workhorse.internal.operations.capacity.KeyOverrides;
 import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.KeyLimit;

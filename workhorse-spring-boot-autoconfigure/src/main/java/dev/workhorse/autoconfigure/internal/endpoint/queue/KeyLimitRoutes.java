@@ -14,7 +14,7 @@ import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Refusal;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
-import dev.workhorse.internal.operations.control.KeyOverrides.KeyOverride;
+import dev.workhorse.internal.operations.capacity.KeyOverrides.KeyOverride;
 import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.KeyLimit;

@@ -1,4 +1,4 @@
-package dev.workhorse.internal.operations.control;
+package dev.workhorse.internal.operations.capacity;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 import dev.workhorse.Bounds;
+import dev.workhorse.internal.operations.control.PostgresKeyLimits;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.Excerpt;
