@@ -86,7 +86,7 @@ class MovesPageIntegrationTests {
 		this.workers.add(List.of(handler("pdf")), "workhorse.worker.queues.print.concurrency=1");
 		enqueue("mail", "newsletters");
 		this.workers.pass(Duration.ofMinutes(1));
-		this.issues.read("unhandled", NextStep.UNSERVED_QUEUE, "newsletters");
+		this.issues.read("unhandled", NextStep.MOVABLE_UNSERVED, "newsletters");
 		assertThat(this.issues.button()).isEqualTo("View");
 		this.issues.choose("Move…");
 		assertThat(offeredQueues()).containsExactly("bulk", "default", "Another queue…");

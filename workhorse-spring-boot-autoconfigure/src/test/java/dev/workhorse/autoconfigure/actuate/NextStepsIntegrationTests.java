@@ -349,8 +349,19 @@ class NextStepsIntegrationTests {
 		repair();
 		deploy("workhorse.worker.queues.newsletters.concurrency=0");
 		send("ada", OPTIONS.queue("newsletters"));
-		read("unhandled", NextStep.UNSERVED_QUEUE, "newsletters");
+		read("unhandled", NextStep.MOVABLE_UNSERVED, "newsletters");
 		deploy("workhorse.worker.queues[newsletters].concurrency=1");
+		assertSent("ada");
+	}
+
+	@Test
+	void onlyQueueGetsAConcurrency() throws Exception {
+		repair();
+		deploy("workhorse.worker.queues.default.concurrency=0");
+		send("ada", OPTIONS);
+		read("unhandled", NextStep.UNSERVED_QUEUE, "default");
+		assertThat(page.unfoldIssues()).doesNotContain("Move");
+		deploy("workhorse.worker.queues[default].concurrency=1");
 		assertSent("ada");
 	}
 

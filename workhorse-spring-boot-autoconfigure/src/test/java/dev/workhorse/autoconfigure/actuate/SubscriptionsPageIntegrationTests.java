@@ -58,7 +58,7 @@ class SubscriptionsPageIntegrationTests {
 		this.workers.deploy(List.of(subscriber("receipt", "paid")), "workhorse.worker.queues.default.concurrency=0",
 				"workhorse.worker.queues.other.concurrency=1");
 		emit("before");
-		this.issues.read("unhandled", NextStep.UNSERVED_QUEUE, "default");
+		this.issues.read("unhandled", NextStep.MOVABLE_UNSERVED, "default");
 		this.workers.pass(Duration.ofSeconds(1));
 		HandlerDefinition renamed = subscriber("receipts", "paid");
 		this.workers.deploy(List.of(renamed));

@@ -42,9 +42,12 @@ final class MissingHandlers {
 				.orElse(NextStep.NO_HANDLER.advice());
 		}
 		String queue = unhandled.queue();
+		if (handling.stream().allMatch((node) -> node.queues().isEmpty())) {
+			return NextStep.UNSERVED_QUEUE.advice(queue);
+		}
 		return closestKnownName(queue, handling.stream().map(WorkerNode::queues))
 			.map((similar) -> NextStep.MISSPELT_QUEUE.advice(queue, similar).movingTo(similar))
-			.orElse(NextStep.UNSERVED_QUEUE.advice(queue));
+			.orElse(NextStep.MOVABLE_UNSERVED.advice(queue));
 	}
 
 	private List<WorkerNode> nodesHandling(String type) {
