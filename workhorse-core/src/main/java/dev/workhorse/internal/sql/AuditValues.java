@@ -2,7 +2,9 @@ package dev.workhorse.internal.sql;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.workhorse.InvalidRequestException;
 import dev.workhorse.operations.Audit;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
@@ -12,6 +14,15 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 public final class AuditValues {
 
 	private AuditValues() {
+	}
+
+	/**
+	 * Refuse a call without an audit, before it sends a statement.
+	 */
+	public static void require(@Nullable Audit audit) {
+		if (audit == null) {
+			throw new InvalidRequestException("audit", "an actor and a reason", "null");
+		}
 	}
 
 	/**

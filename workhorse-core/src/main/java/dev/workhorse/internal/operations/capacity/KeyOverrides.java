@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 import dev.workhorse.Bounds;
-import dev.workhorse.internal.operations.control.PostgresKeyLimits;
+import dev.workhorse.internal.operations.control.StoredKeyLimit;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.Excerpt;
@@ -79,7 +79,7 @@ public final class KeyOverrides {
 	public record KeyOverride(UUID id, KeyLimits.Entry entry) {
 
 		static KeyOverride read(ResultSet row, int index) throws SQLException {
-			return new KeyOverride(row.getObject("id", UUID.class), PostgresKeyLimits.readEntry(row, index));
+			return new KeyOverride(row.getObject("id", UUID.class), StoredKeyLimit.read(row, index));
 		}
 
 	}
