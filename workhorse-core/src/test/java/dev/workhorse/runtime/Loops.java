@@ -25,6 +25,7 @@ import dev.workhorse.internal.worker.dispatch.SteppedQueue;
 import dev.workhorse.internal.worker.lease.Heartbeat;
 import dev.workhorse.internal.worker.poll.EventDispatcher;
 import dev.workhorse.internal.worker.poll.JobPromoter;
+import dev.workhorse.internal.worker.poll.QueueHintRouter;
 import dev.workhorse.internal.worker.recording.ResultRecorder;
 import dev.workhorse.testsupport.DatabaseClock;
 import dev.workhorse.testsupport.Polling;
@@ -65,6 +66,16 @@ public final class Loops {
 
 	public NodeParts parts() {
 		return this.parts;
+	}
+
+	/**
+	 * Let a manual node pass the hints of its own calls to its loops, as other nodes do.
+	 */
+	public Loops obeyOwnHints() {
+		this.parts.wakeUps()
+			.connectQueues(new QueueHintRouter(this.parts.dispatchers().values(), loop(JobPromoter.class),
+					loop(EventDispatcher.class), loop(Heartbeat.class)));
+		return this;
 	}
 
 	public <T extends Loop> T loop(Class<T> type) {

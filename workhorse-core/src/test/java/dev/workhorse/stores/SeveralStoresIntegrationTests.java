@@ -47,6 +47,9 @@ import dev.workhorse.operations.JobCatalog;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobHistory;
 import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.KeyLimit;
+import dev.workhorse.operations.KeyLimits;
+import dev.workhorse.operations.MoveOutcome;
 import dev.workhorse.operations.PartPauses;
 import dev.workhorse.operations.QueueLimits;
 import dev.workhorse.operations.QueuePart;
@@ -231,6 +234,32 @@ class SeveralStoresIntegrationTests {
 			.containsExactly("c");
 		assertThat(node.inStore("c", node::runNext)).isPresent();
 		assertThatExceptionOfType(JobStoreException.class).isThrownBy(pauses::list);
+	}
+
+	@Test
+	void keyLimitsAndMovesApplyInTheCurrentStoreOnly() {
+		String from = first.unique("from");
+		String to = first.unique("to");
+		Workhorse node = start(this.tenants.builder().manual().workOn(to, 5).handler(this.handler));
+		KeyLimits limits = node.jobs().keyLimits();
+		node.inStore("b", () -> limits.set(to, this.type, KeyLimit.none().withConcurrency(1), ADA));
+		node.inStore("c", () -> limits.override(to, this.type, KeyLimit.none().withRate(2, MINUTE), ADA));
+		assertThat(List.of("a", "b", "c")).map((store) -> node.inStore(store, () -> {
+			for (int i = 0; i < 3; i++) {
+				UUID job = node.queue()
+					.enqueue(this.type, "x", EnqueueOptions.defaults().queue(from).concurrencyKey(this.type));
+				assertThat(node.jobs().move(job, to, ADA)).isEqualTo(MoveOutcome.MOVED);
+			}
+			Loops loops = Loops.of(node);
+			loops.poll();
+			return loops.claim(to, 5).size();
+		})).containsExactly(3, 1, 2);
+		UUID inA = enqueue(node, "a");
+		assertThat(node.inStore("c", () -> node.jobs().move(inA, to, ADA))).isEqualTo(MoveOutcome.NOT_FOUND);
+		assertThat(node.inStore("b", () -> node.jobs().changePriority(inA, 1, ADA))).isFalse();
+		// A stream stays with the store that it was asked of.
+		assertThat(node.inStore("b", limits::stream)).extracting(KeyLimits.Entry::isOverride).containsExactly(false);
+		assertThatExceptionOfType(JobStoreException.class).isThrownBy(() -> limits.find(this.type));
 	}
 
 	@Test
@@ -662,6 +691,23 @@ class SeveralStoresIntegrationTests {
 		first.jdbc().update("update c.part_pause set until = c.clock()");
 		loops.advance(length);
 		awaitRuns("job in c");
+	}
+
+	@Test
+	void idleStoreLearnsOfAMoveAndOfARaisedLimitFromAnotherNode() {
+		Workhorse web = start(this.tenants.builder().workerEnabled(false));
+		KeyLimits limits = web.jobs().keyLimits();
+		web.inStore("c", () -> limits.set("default", this.type, KeyLimit.none().withRate(1, Duration.ofDays(1)), ADA));
+		EnqueueOptions misspelt = EnqueueOptions.defaults().queue("defualt").concurrencyKey(this.type);
+		List<UUID> jobs = Stream.of("first", "second")
+			.map((payload) -> web.inStore("c", () -> web.queue().enqueue(this.type, payload, misspelt)))
+			.toList();
+		Workhorse worker = startThatPollsEveryMinute();
+		rest(worker, "c");
+		jobs.forEach((job) -> web.inStore("c", () -> web.jobs().move(job, "default", ADA)));
+		awaitRuns("first in c");
+		web.inStore("c", () -> limits.set("default", this.type, KeyLimit.none(), ADA));
+		awaitRuns("first in c", "second in c");
 	}
 
 	private void enqueueAndAwaitParking(Workhorse worker) {

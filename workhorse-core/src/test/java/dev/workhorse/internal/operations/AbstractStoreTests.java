@@ -87,6 +87,7 @@ public abstract class AbstractStoreTests extends AbstractRecoveryTests {
 				delete from workhorse.bulk_action;
 				delete from workhorse.queue_control;
 				delete from workhorse.part_pause;
+				delete from workhorse.key_limit;
 				delete from workhorse.queue_override;
 				delete from workhorse.subscription;
 				delete from workhorse.job_progress;

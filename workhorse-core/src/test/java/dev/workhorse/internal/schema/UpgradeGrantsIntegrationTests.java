@@ -1,9 +1,19 @@
 package dev.workhorse.internal.schema;
 
+import java.util.stream.Stream;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.KeyLimit;
+import dev.workhorse.operations.KeyLimits;
+import dev.workhorse.operations.MoveOutcome;
 import dev.workhorse.released.ReleasedDump;
+import dev.workhorse.runtime.SchemaMode;
+import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -47,6 +57,33 @@ class UpgradeGrantsIntegrationTests {
 			}
 			finally {
 				owner.execute("drop owned by %1$s, %2$s; drop role %1$s, %2$s".formatted(application, reader));
+			}
+		}
+	}
+
+	@Test
+	void applicationOfVersion8LimitsAKeyAndMovesAJob() throws Exception {
+		try (TestDatabase database = ReleasedDump.RELEASE_11.restore()) {
+			JdbcTemplate owner = new JdbcTemplate(database.dataSource());
+			String role = database.name() + "_app";
+			owner.execute("""
+					create role %1$s;
+					grant usage on schema workhorse to %1$s;
+					grant select, insert, update, delete on all tables in schema workhorse to %1$s
+					""".formatted(role));
+			new SchemaMigrator(database.dataSource(), "workhorse", JobSchema.VERSION).migrate();
+			try (HikariDataSource pool = database
+				.newDataSource((config) -> config.setConnectionInitSql("set role " + role))) {
+				Workhorse node = Workhorse.builder(pool).schemaMode(SchemaMode.VALIDATE).build();
+				Audit audit = new Audit("ada", "plan");
+				KeyLimits limits = node.jobs().keyLimits();
+				assertThat(Stream.of(KeyLimit.none().withConcurrency(1), KeyLimit.none()))
+					.allMatch((limit) -> limits.set("mail", "acme", limit, audit).isChanged());
+				assertThat(node.jobs().move(node.queue().enqueue("work", 1), "mail", audit))
+					.isEqualTo(MoveOutcome.MOVED);
+			}
+			finally {
+				owner.execute("drop owned by %1$s; drop role %1$s".formatted(role));
 			}
 		}
 	}

@@ -81,6 +81,13 @@ class WakeUpsTests {
 	}
 
 	@Test
+	void firstLimitOfAKeyReachesTheQueuesOfAllNodes() {
+		assertCalls(this.wakeUps::firstKeyLimitSet, "others.announceFirstKeyLimit", "queues.onFirstKeyLimit");
+		assertCalls(() -> this.wakeUps.receive(Hint.parse(new Hint(Hint.Kind.FIRST_KEY_LIMIT).message("node"))),
+				"queues.onFirstKeyLimit");
+	}
+
+	@Test
 	void stoppedWorkerHearsNothing() {
 		this.wakeUps.disconnectWorker();
 		assertCalls(() -> this.wakeUps.jobsReady("q", List.of("work")), "others.announceReady");

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.CoreDatabase;
@@ -22,10 +23,16 @@ import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.schema.DatabaseWarnings;
 import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.internal.sql.SchemaName;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.DeadLetterGroup;
+import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.KeyLimit;
 import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.SchemaMode;
 import dev.workhorse.runtime.SchemaSql;
 import dev.workhorse.runtime.Workhorse;
@@ -46,6 +53,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -181,6 +190,33 @@ class PlatformIntegrationTests {
 		try (PgBouncer bouncer = PgBouncer.inSessionMode(database.database());
 				HikariDataSource pool = pool(bouncer.jdbcUrl())) {
 			exercise(start(Workhorse.builder(pool).handler(ECHO)), "default");
+			stopNodes();
+		}
+	}
+
+	@Test
+	@EnabledIf("dev.workhorse.testsupport.PgBouncer#isInstalled")
+	@Tag(Kind.PROCESS)
+	void movedJobsObeyTheLimitOfTheirKeyBehindAPoolerInTransactionMode() {
+		String queue = database.unique("pooled");
+		Audit audit = new Audit("ada", "plan");
+		try (PgBouncer bouncer = PgBouncer.inFrontOf(database.database());
+				HikariDataSource pool = pool(bouncer.jdbcUrl())) {
+			Workhorse node = start(Workhorse.builder(pool).manual().workOn(queue, 5).handler(ECHO));
+			Jobs jobs = node.jobs();
+			EnqueueOptions misplaced = EnqueueOptions.defaults().queue(queue + "-old").concurrencyKey("acme");
+			List<UUID> ids = Stream.generate(() -> node.queue().enqueue("echo", "", misplaced)).limit(3).toList();
+			new TransactionTemplate(new JdbcTransactionManager(pool)).executeWithoutResult((status) -> {
+				jobs.keyLimits().set(queue, "acme", KeyLimit.none().withConcurrency(1), audit);
+				jobs.move(ids.get(2), queue, audit);
+				jobs.changePriority(ids.get(2), 5, audit);
+			});
+			jobs.completeBulk(jobs.prepareBulk(BulkAction.moveTo(queue), JobSearch.all().among(ids)).id(), audit);
+			Loops loops = Loops.of(node);
+			loops.poll();
+			assertThat(loops.claim(queue, 5)).containsExactly(ids.get(2));
+			jobs.keyLimits().override(queue, "acme", KeyLimit.none().withConcurrency(2), audit);
+			assertThat(loops.claim(queue, 5)).containsExactly(ids.get(0));
 			stopNodes();
 		}
 	}

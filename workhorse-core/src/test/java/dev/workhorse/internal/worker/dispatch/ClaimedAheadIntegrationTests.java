@@ -96,6 +96,16 @@ class ClaimedAheadIntegrationTests {
 	}
 
 	@Test
+	void jobThatGetsAnotherPriorityIsGivenBackWithoutAHeartbeat() {
+		Workhorse node = start("reprioritized", NO_HEARTBEAT);
+		UUID job = claimedAhead(node, "reprioritized");
+		assertThat(node.jobs().changePriority(job, 5, new Audit("ada", "urgent"))).isTrue();
+		assertThat(this.nodes.await(job, JobState.READY)).returns(0, JobDetails::attempt);
+		this.end.countDown();
+		assertThat(this.nodes.await(job, JobState.SUCCEEDED)).returns(1, JobDetails::attempt);
+	}
+
+	@Test
 	void jobOfAPausedQueueIsGivenBackByTheNextHeartbeat() {
 		Workhorse node = start("paused", Duration.ofSeconds(12));
 		UUID job = claimedAhead(node, "paused");
