@@ -21,7 +21,16 @@ import org.junit.platform.suite.api.Suite;
 		"dev.workhorse.internal.link.OpenPrerequisiteIntegrationTests",
 		"dev.workhorse.internal.durable.EffectGroupsIntegrationTests",
 		"dev.workhorse.internal.operations.bulk.SharedStatementsIntegrationTests",
-		"dev.workhorse.internal.operations.bulk.ErasureReachIntegrationTests" })
+		"dev.workhorse.internal.operations.bulk.ErasureReachIntegrationTests",
+		"dev.workhorse.internal.operations.control.KeyLimitCallsIntegrationTests",
+		"dev.workhorse.internal.operations.control.KeyLimitClaimsIntegrationTests",
+		"dev.workhorse.internal.operations.control.MovesIntegrationTests",
+		"dev.workhorse.internal.operations.control.PriorityChangesIntegrationTests",
+		"dev.workhorse.internal.operations.control.BulkMovesIntegrationTests" })
+@SelectMethod(typeName = "dev.workhorse.internal.operations.control.MovedKeysIntegrationTests",
+		name = "dedupeKeyKeepsItsIdentity")
+@SelectMethod(typeName = "dev.workhorse.internal.operations.control.MovedKeysIntegrationTests",
+		name = "erasureRemovesTheConcurrencyKeyFromTheStartsInAnEarlierQueue")
 @SelectMethod(typeName = "dev.workhorse.internal.worker.claim.ClaimFewJobsIntegrationTests",
 		name = "takesTheSameJobsAsTheGeneralClaim")
 @SelectMethod(typeName = "dev.workhorse.internal.operations.attention.AbortsIntegrationTests",
