@@ -20,6 +20,7 @@ import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.release.Release;
 import dev.workhorse.internal.schema.JobSchema;
+import dev.workhorse.internal.setup.FirstMinute;
 import dev.workhorse.internal.setup.NodeSetups;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.worker.NodeParts;
@@ -51,6 +52,8 @@ public final class Workhorse {
 	private final Stores stores;
 
 	private final Internals internals;
+
+	private final FirstMinute firstMinute;
 
 	private final Queue queue;
 
@@ -88,7 +91,9 @@ public final class Workhorse {
 		NodeSetups nodeSetups = new NodeSetups(settings.warnings, settings.listenerTypeByQueue,
 				() -> this.stores.current().listNodeSetups());
 		this.internals = new Internals(nodeSetups, () -> this.stores.current().reports(),
-				() -> this.stores.current().jobStarts());
+				() -> this.stores.current().jobStarts(),
+				new ConfiguredNode(settings, this.stores, () -> this.startedWorker));
+		this.firstMinute = settings.firstMinute;
 		this.workerSettingsForHandlers = configuration.workerSettingsForHandlers();
 		this.handlers = configuration.directlyAddedHandlers();
 		this.allHandlers = configuration.allHandlers();
@@ -216,6 +221,7 @@ public final class Workhorse {
 				this.handlers = this.allHandlers.get();
 				NodeWorker started = new NodeWorker(this.workerSettingsForHandlers.apply(this.handlers.values()),
 						this.handlers, timer.get(), this.internals.nodeSetups().applicationVersion());
+				this.firstMinute.begin();
 				this.stores.start(started);
 				this.startedWorker = started;
 			}

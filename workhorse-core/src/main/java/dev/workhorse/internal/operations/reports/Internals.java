@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import dev.workhorse.internal.operations.start.JobStarts;
+import dev.workhorse.internal.setup.LocalNode;
 import dev.workhorse.internal.setup.NodeSetups;
 import dev.workhorse.internal.setup.SetupWarnings;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +32,11 @@ public final class Internals {
 
 	private final Supplier<@Nullable JobStarts> jobStarts;
 
+	private final @Nullable LocalNode localNode;
+
 	public Internals(NodeSetups nodeSetups, Supplier<@Nullable StoreReports> reports,
-			Supplier<@Nullable JobStarts> jobStarts) {
+			Supplier<@Nullable JobStarts> jobStarts, @Nullable LocalNode localNode) {
+		this.localNode = localNode;
 		this.nodeSetups = nodeSetups;
 		this.reports = reports;
 		this.jobStarts = jobStarts;
@@ -48,12 +52,16 @@ public final class Internals {
 	 */
 	public static Internals of(Object workhorse) {
 		Internals internals = Objects.requireNonNull(accessor).apply(workhorse);
-		return (internals != null) ? internals
-				: new Internals(new NodeSetups(new SetupWarnings(), new HashMap<>(), List::of), () -> null, () -> null);
+		return (internals != null) ? internals : new Internals(
+				new NodeSetups(new SetupWarnings(), new HashMap<>(), List::of), () -> null, () -> null, null);
 	}
 
 	public NodeSetups nodeSetups() {
 		return this.nodeSetups;
+	}
+
+	public Optional<LocalNode> findLocalNode() {
+		return Optional.ofNullable(this.localNode);
 	}
 
 	public Optional<StoreReports> findReports() {
