@@ -37,6 +37,7 @@ final class KnownProperties {
 		add(ROOT.append("advice.hide-waits-from"), List.class);
 		add(ROOT.append("attempt-log.level"), LogLevel.class);
 		add(ROOT.append("enabled"), Boolean.class);
+		add(ROOT.append("go-live.accept"), List.class);
 		add(ROOT.append("metrics.interval"), Duration.class);
 		add(ROOT.append("metrics.per-store"), Boolean.class);
 		add(ROOT.append("web.problem-details"), Boolean.class);

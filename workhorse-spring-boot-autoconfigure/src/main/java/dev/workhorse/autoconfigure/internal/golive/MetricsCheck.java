@@ -1,0 +1,83 @@
+package dev.workhorse.autoconfigure.internal.golive;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+
+import org.springframework.util.ClassUtils;
+
+/**
+ * A meter registry exports the meters that the alerts need.
+ */
+final class MetricsCheck extends Check {
+
+	private static final boolean MICROMETER_PRESENT = ClassUtils
+		.isPresent("io.micrometer.core.instrument.MeterRegistry", MetricsCheck.class.getClassLoader());
+
+	private static final String EXPOSURE = "management.endpoints.web.exposure.include";
+
+	private static final String PUSHGATEWAY = "management.prometheus.metrics.export.pushgateway.enabled";
+
+	private static final String CONSEQUENCE = ", so no alert tells you of a dead letter or of stopped work.";
+
+	MetricsCheck() {
+		super("metrics", "Look for this node's meters, such as workhorse.jobs, in your monitoring system.");
+	}
+
+	@Override
+	Finding run(Facts facts) {
+		Application application = facts.application();
+		List<String> registries = (MICROMETER_PRESENT) ? Registries.exporting(application) : List.of();
+		if (registries.isEmpty()) {
+			return Finding.open(
+					"No meter registry exports anything" + CONSEQUENCE, Fix
+						.of("Add %s or another registry next to Spring Boot's Actuator, and leave its export on.",
+								"io.micrometer:micrometer-registry-prometheus")
+						.and(exposePrometheus(application)));
+		}
+		boolean onlyPrometheus = registries.stream().allMatch((name) -> name.startsWith("io.micrometer.prometheus"));
+		if (!onlyPrometheus || application.exposes("prometheus")
+				|| Boolean.parseBoolean(application.property(PUSHGATEWAY))) {
+			return Finding.met("A meter registry exports the meters.");
+		}
+		if (!application.hasWebEndpoints()) {
+			return unknown("The only registry is Prometheus's, and this node has no web endpoints.");
+		}
+		return Finding.open("The only registry is Prometheus's, and its endpoint is not exposed" + CONSEQUENCE,
+				exposePrometheus(application));
+	}
+
+	private static Fix exposePrometheus(Application application) {
+		List<String> exposed = application.listProperty(EXPOSURE);
+		if (exposed.contains("*") || exposed.contains("prometheus")) {
+			return Fix.of("Do not exclude the endpoint prometheus, or deny access to it.");
+		}
+		String others = (exposed.isEmpty()) ? "health" : String.join(",", exposed);
+		return Fix.of("For Prometheus, set %s.", EXPOSURE + "=" + others + ",prometheus");
+	}
+
+	private static final class Registries {
+
+		/**
+		 * Name the classes of the registries that do more than keep meters in memory.
+		 */
+		static List<String> exporting(Application application) {
+			return application.beans(MeterRegistry.class)
+				.stream()
+				.flatMap(Registries::leaves)
+				.filter((registry) -> !(registry instanceof SimpleMeterRegistry))
+				.map((registry) -> registry.getClass().getName())
+				.toList();
+		}
+
+		private static Stream<MeterRegistry> leaves(MeterRegistry registry) {
+			return (registry instanceof CompositeMeterRegistry composite)
+					? composite.getRegistries().stream().flatMap(Registries::leaves) : Stream.of(registry);
+		}
+
+	}
+
+}
