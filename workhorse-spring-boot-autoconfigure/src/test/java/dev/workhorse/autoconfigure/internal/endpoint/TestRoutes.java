@@ -15,6 +15,7 @@ import dev.workhorse.runtime.Workhorse;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.OperationType;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.context.support.GenericApplicationContext;
 
 /**
  * Calls the endpoint without a web server.
@@ -40,7 +41,7 @@ public final class TestRoutes {
 	private static OperationResponseBody call(Workhorse workhorse, ValueMasker values, OperationType type, String path,
 			Map<String, Object> arguments) {
 		RouteTable table = new RoutesConfiguration().workhorseRouteTable(workhorse, workhorse.jobs(),
-				new OutcomeCounts(), new StartableTypes(Set.of()));
+				new OutcomeCounts(), new StartableTypes(Set.of()), new GenericApplicationContext());
 		return new Router(table, workhorse, (caller) -> values)
 			.answer(new Call(Call.Channel.HTTP, SecurityContext.NONE, type, List.of(path.split("/", -1)), arguments));
 	}
