@@ -82,15 +82,17 @@ class DeploymentRecipesIntegrationTests {
 	@Test
 	void listedSettingsAreEnoughToGoLive() throws Exception {
 		Recipe recipe = Recipe.of("README.md", "Go live: the production checklist");
-		String settings = recipe.block("properties");
-		this.shop.configure(this.database.jdbcUrl(), settings, "spring.main.sources=dev.workhorse.docs.PageSecurity",
+		String address = this.database.jdbcUrl();
+		String settings = recipe.block("properties")
+			.replace("jdbc:postgresql://db/shop?", address + ((address.contains("?")) ? "&" : "?"));
+		this.shop.configure(address, settings, "spring.main.sources=dev.workhorse.docs.PageSecurity",
 				"spring.security.user.password=secret", "spring.security.user.roles=OPS");
 		try (ChildJvm node = this.shop.startNode()) {
 			UUID mail = this.client.queue().enqueue(MAIL);
 			ShopDatabase.await(this.client, mail, JobState.SUCCEEDED);
 			assertThatATimeoutEndsItsStatement();
 			Browser browser = new Browser(node);
-			List<String> probes = recipe.findAll("`(/actuator/health/\\w+)`");
+			List<String> probes = Recipe.of("observability.md", "Probe a node").findAll("`(/actuator/health/\\w+)`");
 			assertThat(probes).hasSize(2)
 				.allSatisfy((probe) -> assertThat(browser.get(probe).statusCode()).isEqualTo(200));
 			String job = "/actuator/workhorse/jobs/" + mail;
@@ -100,6 +102,9 @@ class DeploymentRecipesIntegrationTests {
 			assertThat(browser.get(job).body()).contains("confirmation");
 			assertThat(browser.get("/actuator/prometheus").body()).contains("workhorse_");
 			assertThat(browser.get("/actuator/workhorse/issues").statusCode()).isEqualTo(200);
+			assertThat(browser.get("/actuator/workhorse/go-live").body())
+				.contains("{\"name\":\"login\",\"status\":\"met\"", "{\"name\":\"primary\",\"status\":\"met\"")
+				.doesNotContain("null", "unknown");
 			assertThat(node.lines()).noneMatch((line) -> line.matches(".* (WARN|ERROR) .*workhorse\\.setup.*"));
 			node.terminate();
 			assertThat(node.exitCode()).isEqualTo(143);
