@@ -54,7 +54,11 @@ final class Bulk {
 			Violation.expect((long) counted.size(), count.total(), "count of a bulk cancel", counted);
 			world.run(this.between);
 			world.api().jobs().completeBulk(count.id(), World.AUDIT);
+			if (counted.stream().anyMatch((job) -> job.displaced && !job.options.queue().equals(this.queue))) {
+				world.reached("bulk action skips a job that has left its queue");
+			}
 			counted.stream()
+				.filter((job) -> job.options.queue().equals(this.queue))
 				.filter((job) -> job.content == contents.get(job) && Objects.equals(job.request, requests.get(job)))
 				.forEach((job) -> Operators.cancel(world, job));
 			world.reached("bulk cancel");
@@ -92,6 +96,10 @@ final class Bulk {
 					JobSearch.all().among(List.of(job.id))) > 0) {
 				Violation.require(!job.isBehind(), "Rescheduling ends no wait", job);
 				job.makeDue(time, world.now);
+				if (job.attempts == 0 && job.firstPlace != null) {
+					// it has begun without using an attempt, and may now begin from here
+					job.firstPlace = job.firstPlace.or(time);
+				}
 				world.reached("rescheduled");
 			}
 		}

@@ -24,6 +24,9 @@ final class Claim {
 
 	final long claimedAt;
 
+	/** The limits of its concurrency key when it was claimed. */
+	OwnLimits.Limit keyLimit = OwnLimits.Limit.NONE;
+
 	long leaseUntil;
 
 	boolean begun;

@@ -31,6 +31,7 @@ final class Claims {
 			job.wait = null;
 			job.mayHoldGroup = true;
 			job.claim = new Claim(job, node, held, world.now);
+			job.claim.keyLimit = world.ownLimits.inForce(job.options);
 			claims.add(job.claim);
 		}
 		world.claims.addAll(claims);
@@ -116,7 +117,7 @@ final class Claims {
 
 		@Override
 		public void run(World world) {
-			Step.assume(!world.queues.get(this.queue).hasRate());
+			Step.assume(!world.queues.get(this.queue).hasRate() && !world.ownLimits.haveRate(this.queue));
 			Node node = world.nodes.get(this.node);
 			for (Claim claim : register(world, node, node.worker.claimAhead(this.queue, this.max))) {
 				claim.ahead = true;

@@ -88,6 +88,7 @@ final class Cluster {
 				world.nodes.get(this.node).worker.poll();
 				world.outages.onPoll();
 				world.parts.onPoll();
+				world.ownLimits.onPoll(world.nodes.get(this.node));
 				world.schedules.checkOutdated(world);
 				changed = world.children.cancelOrphans();
 				for (Claim claim : world.claims((each) -> each.leaseUntil < world.now)) {

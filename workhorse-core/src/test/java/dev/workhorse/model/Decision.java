@@ -70,7 +70,8 @@ enum Decision {
 		if (holder.request.mode() != Mode.DEBOUNCE_SLOT || !holder.isLive()) {
 			return CREATE;
 		}
-		if (holder.isNew() && !holder.recovered) {
+		// a job that an operator ran early has started, even if its attempt was aborted
+		if (holder.isNew() && !holder.recovered && !(holder.forced && holder.aborted)) {
 			// it stays behind a job that has ended until the next poll
 			return (open || holder.after != null) ? REPLACE : CREATE;
 		}

@@ -58,7 +58,7 @@ final class DirectStarts {
 		public void run(World world) {
 			Node node = world.nodes.get(this.node);
 			String queue = this.request.options().queue();
-			boolean mayBorrow = qualifies(world) && node.worker.isFullyClosed(queue);
+			boolean mayBorrow = qualifies(world) && !world.ownLimits.exist(queue) && node.worker.isFullyClosed(queue);
 			boolean keyIsFree = world.keys.isUnused(this.request);
 			List<Job> due = world.jobs((job) -> job.state == Job.State.PENDING && job.options.queue().equals(queue)
 					&& (job.dueAt <= world.now || job.mayRunEarly || job.wait != null));
@@ -68,7 +68,7 @@ final class DirectStarts {
 				.count();
 			SteppedWorker.Loan loan = send(world, node);
 			Violation.require(mayBorrow || !loan.lent(), "Only a job that may start at once borrows a slot", this);
-			Violation.require(loan.lent() || !mayBorrow || !keyIsFree,
+			Violation.require(loan.lent() || !mayBorrow || !keyIsFree || node.queuesWithOwnLimits.contains(queue),
 					"A job that may start at once borrows a free slot", this);
 			int spare = this.freeSlots - NEEDED_SLOTS;
 			if (!loan.claimed().isEmpty()) {

@@ -1,10 +1,13 @@
 package dev.workhorse.model;
 
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import dev.workhorse.handler.LeaseLostException;
 import dev.workhorse.handler.SuspendExecution;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.dao.DataAccessResourceFailureException;
 
 /** Checkpoints, sleeps, and what all durable waits have in common. */
 final class DurableSteps {
@@ -101,7 +104,11 @@ final class DurableSteps {
 		@Override
 		public void perform(World world, Claim claim, Options child) {
 			Object stored = claim.job.steps.get("call");
-			Object answer = Handlers.call(claim, (context) -> context.effect("call", String.class, () -> claim.name));
+			AtomicBoolean begun = new AtomicBoolean();
+			Object answer = Handlers.call(claim, (context) -> context.effect("call", String.class, () -> {
+				begun.set(true);
+				return claim.name;
+			}));
 			if (!claim.hasLease()) {
 				// A stepped node stores effects with the result, where the fence refuses
 				// them.
@@ -112,8 +119,11 @@ final class DurableSteps {
 				Violation.expect(stored, answer, "repeated effect", claim);
 			}
 			else if (claim.result != null) {
-				Violation.require(answer instanceof LeaseLostException, "A handler begins no effect after its timeout",
-						claim, answer);
+				// the timeout also closes the connection of the handler's transaction
+				boolean refused = answer instanceof LeaseLostException
+						|| answer instanceof DataAccessResourceFailureException;
+				Violation.require(refused && !begun.get(), "A handler begins no effect after its timeout", claim,
+						answer);
 			}
 			else {
 				Violation.expect(claim.name, answer, "new effect", claim);

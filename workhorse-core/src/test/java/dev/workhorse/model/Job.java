@@ -126,6 +126,9 @@ final class Job {
 	/** Whether an operator ever made it due, even behind another job. */
 	boolean forced;
 
+	/** Whether an operator ever changed its queue or its priority. */
+	boolean displaced;
+
 	/** Whether it was to be cancelled with its parent. */
 	boolean abandoned;
 

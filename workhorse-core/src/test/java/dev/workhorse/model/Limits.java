@@ -1,6 +1,7 @@
 package dev.workhorse.model;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -35,18 +36,30 @@ final class Limits {
 		QueueKind kind = this.world.queues.get(options.queue());
 		List<Claim> running = this.world.claims(Claim::countsForLimits);
 		check("total concurrency", kind.total(), inQueue(running, options.queue()));
-		check("concurrency per key", kind.perKey(), inGroup(running, options));
-		check("rate", kind.rate(), inQueue(recent(this.starts, kind, 0), options.queue()));
-		check("rate per key", kind.ratePerKey(),
-				inGroup(recent(this.starts, kind, 0), options).stream()
-					.filter((start) -> !this.erased.contains(start))
-					.toList());
+		check("rate", kind.rate(), inQueue(recent(this.starts, kind.minutes(), 0), options.queue()));
+		checkKey(claim, inGroup(running, options));
 		if (this.world.keys.isExclusive(claim.job)) {
 			check("one handler per latest key", 1,
 					running.stream().filter((other) -> other.job.sharesKeyWith(claim.job)).toList());
 		}
 		check("one handler per schedule", 1,
 				running.stream().filter((other) -> other.job.sharesScheduleWith(claim.job)).toList());
+	}
+
+	/**
+	 * A claim obeys the limits of its own time, so the latest one decides how many may
+	 * run. A rate must count an earlier start only while the rate of that start would.
+	 */
+	private void checkKey(Claim claim, List<Claim> running) {
+		OwnLimits.Limit own = this.world.ownLimits.own(claim.options);
+		Claim latest = running.stream().max(Comparator.comparingLong((each) -> each.claimedAt)).orElse(claim);
+		check((own.concurrency() > 0) ? "concurrency of one key" : "concurrency per key", latest.keyLimit.concurrency(),
+				running);
+		List<Claim> counted = inGroup(recent(this.starts, claim.keyLimit.minutes(), 0), claim.options).stream()
+			.filter((start) -> start.keyLimit.starts() > 0 && isRecent(start, start.keyLimit.minutes(), 0))
+			.filter((start) -> !this.erased.contains(start))
+			.toList();
+		check((own.starts() > 0) ? "rate of one key" : "rate per key", claim.keyLimit.starts(), counted);
 	}
 
 	private void check(String name, int limit, List<Claim> counted) {
@@ -73,23 +86,24 @@ final class Limits {
 
 	boolean isRateUsedUp(String queue) {
 		QueueKind kind = this.world.queues.get(queue);
-		return isReached(kind.rate(), inQueue(recent(this.starts, kind, 0), queue));
+		return isReached(kind.rate(), inQueue(recent(this.starts, kind.minutes(), 0), queue));
 	}
 
 	boolean mayBeFull(String queue) {
 		QueueKind kind = this.world.queues.get(queue);
 		return isReached(kind.total(), inQueue(mayCount(), queue))
-				|| isReached(kind.rate(), inQueue(recent(this.charged, kind, RATE_MARGIN), queue));
+				|| isReached(kind.rate(), inQueue(recent(this.charged, kind.minutes(), RATE_MARGIN), queue));
 	}
 
 	/** Whether the job's group, key or schedule may be a reason not to claim it. */
 	boolean mayHoldBack(Job job) {
-		QueueKind kind = this.world.queues.get(job.options.queue());
+		OwnLimits.Limit limit = this.world.ownLimits.inForce(job.options);
 		List<Claim> chargedOrClaimed = Stream
-			.concat(recent(this.charged, kind, RATE_MARGIN).stream(), this.world.claims(Claim::awaitsSlot).stream())
+			.concat(recent(this.charged, limit.minutes(), RATE_MARGIN).stream(),
+					this.world.claims(Claim::awaitsSlot).stream())
 			.toList();
-		return isReached(kind.perKey(), inGroup(mayCount(), job.options))
-				|| isReached(kind.ratePerKey(), inGroup(chargedOrClaimed, job.options)) || mayWaitForHandler(job);
+		return isReached(limit.concurrency(), inGroup(mayCount(), job.options))
+				|| isReached(limit.starts(), inGroup(chargedOrClaimed, job.options)) || mayWaitForHandler(job);
 	}
 
 	private boolean mayWaitForHandler(Job job) {
@@ -111,10 +125,12 @@ final class Limits {
 		return this.world.claims((claim) -> !claim.freed);
 	}
 
-	private List<Claim> recent(List<Claim> claims, QueueKind kind, long margin) {
-		return claims.stream()
-			.filter((claim) -> claim.claimedAt + margin > this.world.now - Time.minutes(kind.minutes()))
-			.toList();
+	private List<Claim> recent(List<Claim> claims, int minutes, long margin) {
+		return claims.stream().filter((claim) -> isRecent(claim, minutes, margin)).toList();
+	}
+
+	private boolean isRecent(Claim claim, int minutes, long margin) {
+		return claim.claimedAt + margin > this.world.now - Time.minutes(minutes);
 	}
 
 	private static boolean isReached(int limit, List<Claim> counted) {

@@ -134,6 +134,19 @@ class ModelIntegrationTests {
 	}
 
 	@Test
+	void removingAnOverrideThatHasEndedChangesNothing() {
+		Map<String, QueueKind> queues = Map.of("a", new QueueKind(false, 0, 0, 0, 0, 1));
+		OwnLimits.Layer override = new OwnLimits.Layer("a", "x", true);
+		List<String> outcomes = new ArrayList<>();
+		try (Store store = new Store(); World world = new World(store, queues, outcomes::add)) {
+			List.of(new OwnLimits.Put(override, new OwnLimits.Limit(1, 0, 0), 1), new Cluster.Advance(2),
+					new OwnLimits.Put(override, OwnLimits.Limit.NONE, 0))
+				.forEach(world::run);
+			assertThat(outcomes).containsExactly("override of a key stored");
+		}
+	}
+
+	@Test
 	void aSeedAlwaysGivesTheSameSequence() {
 		try (Store store = new Store()) {
 			List<String> first = new ArrayList<>();

@@ -1,6 +1,7 @@
 package dev.workhorse.model;
 
 import java.time.Duration;
+import java.util.Set;
 
 import dev.workhorse.JobOptions;
 import dev.workhorse.RetryPolicy;
@@ -19,6 +20,9 @@ final class Node {
 	long aliveUntil;
 
 	boolean crashed;
+
+	/** The queues in which its last poll may have found keys with limits of their own. */
+	Set<String> queuesWithOwnLimits = Set.of();
 
 	/** How many of its attempts have failed in a way that a breaker may count. */
 	int failures;
@@ -44,6 +48,7 @@ final class Node {
 		this.workhorse = builder.build();
 		this.worker = new SteppedWorker(this.workhorse);
 		world.configured.keySet().forEach((queue) -> this.worker.readOverride(queue, this.workhorse.jobs()));
+		world.ownLimits.onForgotten();
 		this.aliveUntil = world.now + Time.minutes(LEASE_MINUTES);
 	}
 

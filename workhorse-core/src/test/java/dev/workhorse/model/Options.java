@@ -26,6 +26,14 @@ record Options(String queue, @Nullable String group, int priority, int delay, in
 		return new Options(this.queue, this.group, this.priority, this.delay, maxAttempts, this.deadline);
 	}
 
+	Options inQueue(String queue) {
+		return new Options(queue, this.group, this.priority, this.delay, this.maxAttempts, this.deadline);
+	}
+
+	Options withPriority(int priority) {
+		return new Options(this.queue, this.group, priority, this.delay, this.maxAttempts, this.deadline);
+	}
+
 	Options inGroup(@Nullable String group) {
 		return new Options(this.queue, group, this.priority, this.delay, this.maxAttempts, this.deadline);
 	}

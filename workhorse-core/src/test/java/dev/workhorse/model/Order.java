@@ -25,7 +25,7 @@ final class Order {
 		if (world.paused.contains(queue)) {
 			return;
 		}
-		boolean roundRobin = world.queues.get(queue).isRoundRobin();
+		boolean roundRobin = world.queues.get(queue).isRoundRobin() || world.ownLimits.mayBeExpected(queue);
 		for (Job left : world
 			.jobs((job) -> job.state == Job.State.PENDING && job.promoted && job.options.queue().equals(queue))) {
 			if (left.isHeld() || world.parts.mayHold(left) || mayWaitForGroup(world, left)

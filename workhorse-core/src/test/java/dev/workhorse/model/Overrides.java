@@ -22,6 +22,7 @@ final class Overrides {
 	private static void apply(World world, String queue, QueueKind kind) {
 		world.queues.put(queue, kind);
 		world.limits.onRateChange();
+		world.ownLimits.onForgotten();
 		world.nodes.forEach((node) -> node.worker.readOverride(queue, world.api().jobs()));
 	}
 

@@ -46,7 +46,11 @@ final class Parts {
 	}
 
 	boolean mustHold(Job job) {
-		return all().stream().anyMatch((part) -> lasts(part) && part.covers(job.program, job.options));
+		return mustHold(job.program, job.options);
+	}
+
+	boolean mustHold(Program program, Options options) {
+		return all().stream().anyMatch((part) -> lasts(part) && part.covers(program, options));
 	}
 
 	boolean mayHold(Job job) {

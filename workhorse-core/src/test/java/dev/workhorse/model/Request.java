@@ -40,6 +40,10 @@ record Request(int number, Mode mode, Key key, Program program, Options options,
 				(this.mode.replaces()) ? number : this.content);
 	}
 
+	Request inQueue(String queue) {
+		return new Request(this.number, this.mode, this.key, this.program, this.options.inQueue(queue), this.content);
+	}
+
 	EnqueueRequest forQueue() {
 		String key = this.key.toString();
 		return new EnqueueRequest(this.program.type, this.content, switch (this.mode) {

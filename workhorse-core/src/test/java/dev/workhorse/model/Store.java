@@ -55,7 +55,7 @@ final class Store implements AutoCloseable {
 
 	private static final String READ = """
 			select job.id, job.type, job.payload, job.redrive_of, job.occurrence ->> 'name' as schedule,
-			  cast(job.options ->> 'failureOf' as uuid) as failure_of,
+			  cast(job.options ->> 'failureOf' as uuid) as failure_of, job.queue, job.priority,
 			  concat(run.state, outcome.state) as state, coalesce(run.attempt, outcome.attempt) as attempts
 			from workhorse.job
 			left join workhorse.job_run as run on run.job_id = job.id
@@ -189,12 +189,13 @@ final class Store implements AutoCloseable {
 	}
 
 	record Row(UUID id, String type, int content, Job.State state, int attempts, @Nullable UUID redriveOf,
-			@Nullable String schedule, @Nullable UUID failureOf) {
+			@Nullable String schedule, @Nullable UUID failureOf, String queue, int priority) {
 
 		static Row of(ResultSet row) throws SQLException {
 			return new Row((UUID) row.getObject("id"), row.getString("type"), content(row.getString("payload")),
 					state(row.getString("state")), row.getInt("attempts"), (UUID) row.getObject("redrive_of"),
-					row.getString("schedule"), (UUID) row.getObject("failure_of"));
+					row.getString("schedule"), (UUID) row.getObject("failure_of"), row.getString("queue"),
+					row.getInt("priority"));
 		}
 
 		private static int content(String payload) {

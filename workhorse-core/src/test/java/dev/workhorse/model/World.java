@@ -43,6 +43,8 @@ final class World implements AutoCloseable {
 
 	final Limits limits = new Limits(this);
 
+	final OwnLimits ownLimits = new OwnLimits(this);
+
 	final Children children = new Children(this);
 
 	final Outages outages = new Outages(this);
@@ -83,6 +85,7 @@ final class World implements AutoCloseable {
 		DurableSteps.endWaits(this);
 		this.now = Time.nextTick(this.now);
 		compare(this.store.readAndSetClock(this.now), step);
+		this.ownLimits.pollIfNeeded();
 		return true;
 	}
 
@@ -99,6 +102,8 @@ final class World implements AutoCloseable {
 			}
 			if (job.isLive()) {
 				Violation.expect(job.attempts, row.attempts(), "number of attempts", job);
+				Violation.expect(job.options.queue(), row.queue(), "queue", job);
+				Violation.expect(job.options.priority(), row.priority(), "priority", job);
 			}
 		}
 		Violation.require(rows.isEmpty(), "Every job was asked for", rows.values());
