@@ -82,7 +82,7 @@ final class Database implements AutoCloseable {
 	}
 
 	void empty() {
-		this.jdbc.execute("truncate change, effect, parking, " + this.jdbc.queryForObject("""
+		this.jdbc.execute("truncate change, effect, parking, placement, " + this.jdbc.queryForObject("""
 				select string_agg('workhorse.' || tablename, ', ')
 				from pg_tables
 				where schemaname = 'workhorse' and tablename !~ 'key_secret|changelog|job_statistics|version'

@@ -69,14 +69,18 @@ final class History {
 
 	private Change read(ResultSet row) throws SQLException {
 		long at = Time.of(row.getTimestamp("at").toInstant());
-		String session = row.getString("session");
-		Call maker = this.calls.stream()
-			.filter((call) -> call.session.equals(session) && call.start <= at && at <= call.end)
-			.findFirst()
-			.orElse(null);
+		Call maker = callAt(row.getString("session"), at);
 		return new Change(row.getObject("job_id", UUID.class),
 				Kind.valueOf(row.getString("kind").toUpperCase(Locale.ROOT)), row.getString("detail"), at,
 				Time.of(row.getTimestamp("transaction_start").toInstant()), row.getString("transaction"), maker);
+	}
+
+	/** The call that a session was making at a time, or {@code null} for a worker. */
+	@Nullable Call callAt(String session, long at) {
+		return this.calls.stream()
+			.filter((call) -> call.session.equals(session) && call.start <= at && at <= call.end)
+			.findFirst()
+			.orElse(null);
 	}
 
 	List<Call> calls() {

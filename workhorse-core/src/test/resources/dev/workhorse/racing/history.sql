@@ -14,6 +14,20 @@ create table public.change (
 -- When a pause of its type or key has parked a job, which stays ready.
 create table public.parking (job_id uuid not null, at timestamptz not null default clock_timestamp());
 
+-- Where a job stands when it arrives, is claimed, or changes its queue or priority. old_state is its state before.
+create table public.placement (
+  id bigint generated always as identity,
+  job_id uuid not null,
+  queue text not null,
+  concurrency_key text,
+  priority integer not null,
+  old_state text,
+  claimed_at timestamptz,
+  at timestamptz not null default clock_timestamp(),
+  transaction_start timestamptz not null default transaction_timestamp(),
+  session text not null default current_setting('application_name')
+);
+
 -- The effects of transactional handlers.
 create table public.effect (job_id uuid not null);
 
@@ -53,6 +67,20 @@ begin
 end
 $$;
 
+create function public.note_placement() returns trigger language plpgsql as $$
+declare
+  claimed constant boolean := new.state = 'running' and old.state is distinct from 'running';
+begin
+  if claimed or (new.queue, new.priority) is distinct from (old.queue, old.priority) then
+    insert into public.placement (job_id, queue, concurrency_key, priority, old_state, claimed_at)
+    values (
+      new.job_id, new.queue, new.concurrency_key, new.priority, old.state, case when claimed then new.started_at end
+    );
+  end if;
+  return null;
+end
+$$;
+
 create function public.note_outcome() returns trigger language plpgsql as $$
 begin
   if tg_op = 'DELETE' then
@@ -71,6 +99,9 @@ for each row execute function public.note_job();
 
 create trigger note after insert or update on workhorse.job_run
 for each row execute function public.note_run();
+
+create trigger note_placement after insert or update on workhorse.job_run
+for each row when (new.queue like 'plans%') execute function public.note_placement();
 
 create trigger note after insert or update or delete on workhorse.job_outcome
 for each row execute function public.note_outcome();
