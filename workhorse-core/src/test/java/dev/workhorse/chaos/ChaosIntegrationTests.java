@@ -52,7 +52,8 @@ class ChaosIntegrationTests {
 	private static final int DEAD_ATTEMPTS = 20_000;
 
 	private static final List<String> TIMED_QUEUES = List.of("limited", "exclusive", "rated", "ordered",
-			"ordered-event", "recurring", "retried", "bulk", "charges", BurstTraffic.KIND, AbortTraffic.KIND);
+			"ordered-event", "recurring", "retried", "bulk", "charges", BurstTraffic.KIND, AbortTraffic.KIND,
+			OwnLimitsTraffic.KIND);
 
 	/** What is paused while it logs in must not keep the server from stopping. */
 	private static final Map<String, String> CONFIG = Map.of("fsync", "off", "authentication_timeout", "5s",

@@ -57,7 +57,8 @@ interface Traffic {
 				new LinkedTraffic(), new PostingTraffic(), new BatchTraffic(), new SignalTraffic(),
 				new RedriveTraffic(), new FailureTraffic(), new ProviderTraffic(), new ErasureTraffic(),
 				new DirectTraffic(), new EffectTraffic(), new AbortTraffic(), new WhileUnfinishedTraffic(),
-				new CopyTraffic(), new PausedTraffic(), new OrderedEventTraffic(), new WithdrawnTraffic());
+				new CopyTraffic(), new PausedTraffic(), new OrderedEventTraffic(), new WithdrawnTraffic(),
+				new OwnLimitsTraffic(), new MovedTraffic());
 	}
 
 }
