@@ -13,6 +13,16 @@ left join execution using (round, kind)
 group by kind, round
 having count(id) <> 1;
 
+select format('the moved job of round %s ran %s times', round, count(id))
+from generate_series(1, 20) as moved (round)
+left join (select * from execution where kind = 'moved') as execution using (round)
+group by round
+having count(id) <> 1;
+
+select format('moved job %s is in %s with priority %s', id, queue, priority)
+from workhorse.job
+where payload ->> 'kind' = 'moved' and (queue <> 'rescued' or priority < 50);
+
 select format('job %s ended as %s in attempt %s: %s', job_id, state, attempt, error ->> 'message')
 from workhorse.job_outcome
 where state <> 'succeeded' or attempt > 1;
@@ -28,7 +38,7 @@ where kind in ('ordered', 'latest', 'held-ordered') and round <= previous_round;
 
 select format('%s %s began round %s on %s during round %s', kind, key, round, node, previous_round)
 from successive
-where kind in ('ordered', 'latest', 'limited') and started_at < previous_end;
+where kind in ('ordered', 'latest', 'limited', 'own-concurrency') and started_at < previous_end;
 
 select format('a fixed delay of a second ran %s after its last run', started_at - previous_end)
 from successive
@@ -57,7 +67,18 @@ from (
 ) as counted
 where starts > 55;
 
-select format('job %s has the key %s', id, concurrency_key) from workhorse.job where concurrency_key <> payload ->> 'key';
+select format('three jobs of a key with two starts a second started from %s to %s', earlier, started_at)
+from (
+  select started_at, lag(started_at, 2) over (order by started_at) as earlier
+  from workhorse.job_outcome
+  join workhorse.job on job.id = job_id
+  where job.concurrency_key = 'own-rate'
+) as counted
+where started_at < earlier + interval '1 second';
+
+select format('job %s has the key %s', id, concurrency_key)
+from workhorse.job
+where concurrency_key <> payload ->> 'key';
 
 select format('job %s lacks the key of its schedule', id)
 from workhorse.job
@@ -79,7 +100,7 @@ having count(concurrency_key) in (0, count(*));
 -- A run proves nothing unless the versions have shared the work.
 select format('only one version ran %s after the upgrade', kind)
 from execution
-where kind not in ('delayed', 'left-behind') and kind not like 'held-%'
+where kind not in ('delayed', 'left-behind', 'moved') and kind not like 'held-%' and kind not like 'own-%'
   and started_at >= (select min(started_at) from execution where node like 'new%')
 group by kind
 having count(distinct left(node, 3)) < 2;
