@@ -34,6 +34,8 @@ final class OwnLimits implements Feature {
 
 	private static final int PER_KEY = 2;
 
+	private static final int RUN_MILLIS = 25;
+
 	private static final List<String> KEYS = List.of("acme", "acme", "acme", "initech");
 
 	private static final String ENQUEUE = "enqueue for a key with limits";
@@ -57,15 +59,16 @@ final class OwnLimits implements Feature {
 	/** The limits of the key without jobs. */
 	private Limit first;
 
-	/** Draw requests of one key. */
+	/** Draw requests of one key, whose runs take long enough to overlap. */
 	static List<Request> requests(Caller caller, String queue) {
 		String key = caller.pick(KEYS);
-		List<Request> requests = caller.requests(caller.size());
-		for (Request request : requests) {
-			request.queue = queue;
+		return caller.requests(caller.size()).stream().map((drawn) -> {
+			Work work = drawn.work;
+			Request request = new Request(new Work(work.number(), RUN_MILLIS, work.failures(), work.permanent()),
+					drawn.type, queue, drawn.tag);
 			request.concurrencyKey = key;
-		}
-		return requests;
+			return request;
+		}).toList();
 	}
 
 	@Override

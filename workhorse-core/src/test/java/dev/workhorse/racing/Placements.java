@@ -14,6 +14,8 @@ import dev.workhorse.EnqueueRequest;
 import dev.workhorse.EnqueueResult;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.MoveOutcome;
 import dev.workhorse.racing.Change.Kind;
 import dev.workhorse.runtime.WorkhorseBuilder;
@@ -57,6 +59,8 @@ final class Placements implements Feature {
 
 	private static final String REPLAYS = "A repeat is a replay after a move";
 
+	private static final String REFUSED = "a move of a running job";
+
 	private final Map<Call, String> searchedQueues = new ConcurrentHashMap<>();
 
 	private final Set<Request> keyed = ConcurrentHashMap.newKeySet();
@@ -98,7 +102,14 @@ final class Placements implements Feature {
 
 	private void move(Caller caller) {
 		String queue = caller.pick(QUEUES);
-		withJob(caller, (job) -> move(caller, job, queue));
+		if (caller.oneIn(2)) {
+			withJob(caller, (job) -> move(caller, job, queue));
+		}
+		else {
+			// races with the claim of the job
+			UUID job = enqueueAtOnce(caller, OwnLimits.requests(caller, OwnLimits.PLAIN).subList(0, 1)).job;
+			move(caller, job, OwnLimits.LIMITED);
+		}
 	}
 
 	private static void move(Caller caller, UUID job, String queue) {
@@ -112,10 +123,8 @@ final class Placements implements Feature {
 	}
 
 	private void repeat(Caller caller) {
-		Request request = OwnLimits.requests(caller, UNSERVED).get(0);
+		Request request = enqueueAtOnce(caller, OwnLimits.requests(caller, UNSERVED).subList(0, 1));
 		EnqueueRequest again = withKey(request);
-		this.keyed.add(request);
-		caller.withoutTransaction().enqueue(ENQUEUE, List.of(request), Placements::withKey);
 		move(caller, request.job, caller.pick(OwnLimits.QUEUES));
 		caller.call(REPEAT, request.job, (node) -> {
 			// A cancellation may have freed the key, and a repeat must not add a job.
@@ -130,7 +139,30 @@ final class Placements implements Feature {
 
 	private void bulk(Caller caller, String name, BulkAction action) {
 		String queue = caller.pick(QUEUES);
-		this.searchedQueues.put(new Selection(queue, null).apply(caller, name, action), queue);
+		if (caller.oneIn(2)) {
+			bulkBehindAMove(caller, name, action);
+		}
+		else {
+			this.searchedQueues.put(new Selection(queue, null).apply(caller, name, action), queue);
+		}
+	}
+
+	/** Chance alone seldom moves a job between the count and the action. */
+	private void bulkBehindAMove(Caller caller, String name, BulkAction action) {
+		UUID job = enqueueAtOnce(caller, OwnLimits.requests(caller, UNSERVED)).job;
+		BulkProgress count = caller.node().jobs().prepareBulk(action, JobSearch.of(JobFilter.all().inQueue(UNSERVED)));
+		move(caller, job, caller.pick(OwnLimits.QUEUES));
+		this.searchedQueues
+			.put(caller.call(name, UNSERVED, (node) -> node.jobs().completeBulk(count.id(), Caller.AUDIT)), UNSERVED);
+	}
+
+	/**
+	 * Enqueue without a transaction that could roll back, and return the first request.
+	 */
+	private Request enqueueAtOnce(Caller caller, List<Request> requests) {
+		this.keyed.addAll(requests);
+		caller.withoutTransaction().enqueue(ENQUEUE, requests, Placements::withKey);
+		return requests.get(0);
 	}
 
 	@Override
@@ -158,6 +190,9 @@ final class Placements implements Feature {
 		for (Call call : history.calls(MOVE, MOVE_ALL)) {
 			long answer = (call.result instanceof BulkProgress progress) ? progress.applied()
 					: (call.result == MoveOutcome.MOVED) ? 1 : 0;
+			if (call.result == MoveOutcome.RUNNING) {
+				verdict.saw(REFUSED);
+			}
 			verdict.require(answer == moved.getOrDefault(call, 0L), ANSWERS, call + " moved " + moved.get(call));
 		}
 		checkCancellations(history, verdict, placements);
@@ -211,7 +246,7 @@ final class Placements implements Feature {
 
 	@Override
 	public List<String> expected() {
-		return List.of(NOT_RUNNING, ANSWERS, IN_QUEUE, REPLAYS);
+		return List.of(NOT_RUNNING, REFUSED, ANSWERS, IN_QUEUE, REPLAYS);
 	}
 
 }
