@@ -141,6 +141,12 @@ final class EmbeddedServer implements AutoCloseable {
 		return this.dataDirectory.resolve("postmaster.pid");
 	}
 
+	synchronized void restartWith(Map<String, String> changes) {
+		stop();
+		this.config.putAll(changes);
+		start();
+	}
+
 	JdbcAddress address() {
 		return JdbcAddress.parse("jdbc:postgresql://localhost:" + this.port + "/postgres",
 				Map.of("user", "postgres", "password", "postgres"));

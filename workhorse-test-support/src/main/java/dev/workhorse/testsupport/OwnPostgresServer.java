@@ -46,6 +46,14 @@ public final class OwnPostgresServer implements AutoCloseable {
 	}
 
 	/**
+	 * Restarts the server with other settings on its command line.
+	 * @param changes the settings to add or replace
+	 */
+	public void restartWith(Map<String, String> changes) {
+		this.embedded.restartWith(changes);
+	}
+
+	/**
 	 * Kills all processes of the server (SIGKILL), as if its machine had lost power.
 	 */
 	public void kill() {

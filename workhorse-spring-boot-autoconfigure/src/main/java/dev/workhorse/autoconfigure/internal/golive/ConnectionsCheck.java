@@ -39,8 +39,10 @@ final class ConnectionsCheck extends Check {
 		Database.ConnectionLimits limits = database.connectionLimits();
 		List<Finding> low = new ArrayList<>();
 		if (max.number() - limits.reserved() < needed) {
-			low.add(Finding.open("The server allows %d.".formatted(max.number() - limits.reserved()),
-					max.changeWithRestart(String.valueOf(needed + limits.reserved()))));
+			Fix fix = max.changeWithRestart(String.valueOf(needed + limits.reserved()))
+				.and(Fix.of("Do that on each standby first: with a lower value than its primary, a standby stops "
+						+ "replicating, and cannot be promoted."));
+			low.add(Finding.open("The server allows %d.".formatted(max.number() - limits.reserved()), fix));
 		}
 		if (limits.ofDatabase() >= 0 && limits.ofDatabase() < needed) {
 			low.add(lowLimit("database", limits.ofDatabase(), needed));

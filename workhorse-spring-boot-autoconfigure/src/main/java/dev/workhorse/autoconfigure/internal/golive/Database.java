@@ -16,7 +16,7 @@ import org.springframework.jdbc.core.namedparam.EmptySqlParameterSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
- * What one connection of the application's pool tells about itself and its server. Each
+ * The facts about one connection of the application's pool, and about its server. Each
  * fact is read on its own, because a role or a wrapper may refuse some of them.
  */
 final class Database {

@@ -6,7 +6,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a check has found. No text may contain a URL, a user or a password.
+ * The result of one check. No text may contain a URL, a user or a password.
  *
  * @param status the verdict
  * @param found the facts behind it

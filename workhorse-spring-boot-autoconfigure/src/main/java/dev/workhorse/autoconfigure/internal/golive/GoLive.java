@@ -80,7 +80,8 @@ public final class GoLive {
 		try {
 			GoLiveReport report = OperatorCalls
 				.run(() -> (store != null) ? this.workhorse.inStore(store, this::run) : run());
-			logger.info("Go-live check{}: {}", (store != null) ? " of store '" + store + "'" : "", summarize(report));
+			String scope = (store != null) ? " of store '" + store + "' (check the other stores on the page)" : "";
+			logger.info("Go-live check{}: {}", scope, summarize(report));
 		}
 		catch (RuntimeException ex) {
 			logger.debug("Could not run the go-live check", ex);

@@ -14,7 +14,7 @@ import org.springframework.context.ApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What the endpoint's route has answered.
+ * The answer of the endpoint's route.
  *
  * @param report the answer
  */

@@ -19,6 +19,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.OwnPostgresServer;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
 import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import org.springframework.orm.jpa.support.OpenEntityManagerInViewInterceptor;
 import org.springframework.transaction.annotation.Transactional;
@@ -197,14 +199,26 @@ class GoLiveFixesIntegrationTests {
 
 	@Test
 	void settingsOnTheCommandLineOfTheServerAreChangedThere() {
-		Map<String, String> options = new HashMap<>(Map.of("fsync", "off", "max_connections", "36"));
-		Answer before = checkOnServerWith(options);
-		assertThat(before.entry("connections").found()).endsWith("The server allows 33.");
-		for (String check : List.of("durability", "connections")) {
-			String[] option = before.entry(check).fix().split("Set |=| on PostgreSQL's command line", -1);
-			options.put(option[1], option[2]);
+		try (OwnPostgresServer primary = PostgresServer.startOwn(Map.of("fsync", "off", "max_connections", "36"));
+				OwnPostgresServer standby = primary.startStandby()) {
+			Shop shop = new Shop(primary.server());
+			Answer before = shop.check();
+			assertThat(before.entry("connections").found()).endsWith("The server allows 33.");
+			assertThat(before.entry("connections").fix()).contains("Do that on each standby first");
+			Map<String, String> options = new HashMap<>();
+			for (String check : List.of("durability", "connections")) {
+				String[] option = before.entry(check).fix().split("Set |=| on PostgreSQL's command line", -1);
+				options.put(option[1], option[2]);
+			}
+			standby.restartWith(options);
+			primary.restartWith(options);
+			assertThat(shop.check().met()).contains("durability", "connections");
+
+			administrator(primary).execute("create table after_the_restart ()");
+			Polling.await("the standby to follow")
+				.until(() -> administrator(standby)
+					.queryForObject("select to_regclass('after_the_restart') is not null", Boolean.class));
 		}
-		assertThat(checkOnServerWith(options).met()).contains("durability", "connections");
 	}
 
 	// The tests' servers have max_connections on their command line, so this one stops at
@@ -220,10 +234,10 @@ class GoLiveFixesIntegrationTests {
 			.endsWith("137");
 	}
 
-	private static Answer checkOnServerWith(Map<String, String> options) {
-		try (OwnPostgresServer own = PostgresServer.startOwn(options)) {
-			return new Shop(own.server()).check();
-		}
+	private static JdbcTemplate administrator(OwnPostgresServer own) {
+		PostgresServer address = own.server();
+		return new JdbcTemplate(
+				new SimpleDriverDataSource(new Driver(), address.jdbcUrl(), address.username(), address.password()));
 	}
 
 	static class Reports {

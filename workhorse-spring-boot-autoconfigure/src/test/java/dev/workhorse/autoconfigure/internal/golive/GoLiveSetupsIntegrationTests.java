@@ -303,7 +303,8 @@ class GoLiveSetupsIntegrationTests {
 					assertThat(output.toString().lines().filter((line) -> line.contains("Go-live check")))
 						.singleElement()
 						.asString()
-						.contains("Go-live check of store 'south': open [", "statement-timeout");
+						.contains("Go-live check of store 'south' (check the other stores on the page): open [",
+								"statement-timeout");
 				});
 		}
 	}
