@@ -27,5 +27,5 @@ create table execution (
 -- The jobs whose handlers have asked to pause their type.
 create table postponement (job_id uuid primary key);
 
--- What the calls of the operators have returned.
+-- The results of the operators' calls.
 create table answer (question text primary key, text text not null);

@@ -77,7 +77,7 @@ record KeyLimitOutcome(Instant at, boolean isChanged, @Nullable String overridde
 	}
 
 	/**
-	 * What a change means for the claims of a queue. Most keys have no job when their
+	 * The effect of a change on the claims of a queue. Most keys have no job when their
 	 * limits change, and then no claim is disturbed.
 	 *
 	 * @param isFirstLimit whether the queue has got its first limit of a key, or its

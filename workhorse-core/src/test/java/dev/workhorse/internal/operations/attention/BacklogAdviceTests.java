@@ -1,10 +1,10 @@
 package dev.workhorse.internal.operations.attention;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.OptionalInt;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.workhorse.internal.operations.shares.QueueShares;
@@ -13,10 +13,9 @@ import dev.workhorse.internal.operations.shares.Shares;
 import dev.workhorse.operations.JobHold;
 import dev.workhorse.operations.QueueLimits;
 import dev.workhorse.operations.QueueTuning;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import org.springframework.util.StringUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.given;
@@ -60,28 +59,35 @@ class BacklogAdviceTests {
 			.map((key) -> key.share().name())).isEqualTo(Optional.ofNullable(culprit));
 	}
 
-	// The oldest ready job belongs to the key a, which its own rate holds back.
+	// The queue has 16 slots. An own limit is a concurrency, or "r" for only a rate. If
+	// the
+	// key a has a rate, that holds back the oldest ready job.
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', useHeadersInDisplayName = true, textBlock = """
-			case                        | ready           | running         | rates   | concurrencies | step
-			slowed key with the backlog | a:900 b:20      | b:2             | a       |               | KEY_AT_LIMIT
-			all keys at their own rates | a:9 b:9 c:9 d:9 | b:1             | a b c d |               | KEY_AT_LIMIT
-			the others lack slots       | a:9 b:9 c:9 d:9 | b:6 c:5 d:5     | a       |               | LATE
-			two keys that lack slots    | a:550 b:450     | a:8 b:8         | a       |               | LATE
-			another key floods          | b:900 a:20      | b:16            | a       |               | TAKE_TURNS
-			slow key, own concurrency   | a:700 b:100     | b:15 a:1        | a       | b             | LOWER_OWN_LIMIT
-			slow key, only an own rate  | a:700 b:100     | b:15 a:1        | a b     |               | TAKE_TURNS
+			case                        | ready           | running         | own limits      | step
+			slowed key with the backlog | a:900 b:20      | b:2             | a:r             | KEY_AT_LIMIT
+			key at its own concurrency  | a:900 b:20      | a:12 b:4        | a:12            | KEY_AT_LIMIT
+			plan that fills all slots   | a:900 b:20      | a:16            | a:20            | LOWER_OWN_LIMIT
+			the same after the remedy   | a:900 b:20      | a:8 b:8         | a:8             | KEY_AT_LIMIT
+			the same without a victim   | a:900           | a:16            | a:20            | LATE
+			flood below its own rate    | b:900 c:20      | b:16            | b:r             | TAKE_TURNS
+			all keys at their own rates | a:9 b:9 c:9 d:9 | b:1             | a:r b:r c:r d:r | KEY_AT_LIMIT
+			all keys at tight plans     | a:9 b:9 c:9 d:9 | a:2 b:2 c:1     | a:2 b:2 c:2 d:2 | KEY_AT_LIMIT
+			loose plans, between claims | a:9 b:9 c:9 d:9 | a:4 b:4 c:4 d:3 | a:8 b:8 c:8 d:8 | LATE
+			the others lack slots       | a:9 b:9 c:9 d:9 | b:6 c:5 d:5     | a:r             | LATE
+			two keys that lack slots    | a:550 b:450     | a:8 b:8         | a:r             | LATE
+			another key floods          | b:900 a:20      | b:16            | a:r             | TAKE_TURNS
+			slow key, own concurrency   | a:700 b:100     | b:15 a:1        | a:r b:15        | LOWER_OWN_LIMIT
+			slow key, only an own rate  | a:700 b:100     | b:15 a:1        | a:r b:r         | TAKE_TURNS
 			""")
-	void stepReachesKeysWithLimitsOfTheirOwn(String name, String ready, String running, String rates,
-			String concurrencies, NextStep step) {
+	void stepReachesKeysWithLimitsOfTheirOwn(String name, String ready, String running, String limits, NextStep step) {
 		JobHold hold = mock();
-		given(hold.kind()).willReturn("rate-limit-per-key");
-		given(hold.name()).willReturn("own");
+		given(hold.kind()).willReturn((limits.contains("a:r")) ? "rate-limit-per-key" : "concurrency");
+		given(hold.name()).willReturn((limits.contains("a:r")) ? "own" : null);
 		QueueLimits none = QueueLimits.none();
 		BacklogAdvice advice = new BacklogAdvice(new QueueShares(shares(ready), shares(running)),
 				new Tuning(none, false, none, none, List.of()), new Backlog(null, true, 16), List.of(hold));
-		KeysWithOwnLimits own = new KeysWithOwnLimits(keys(rates + " " + Objects.toString(concurrencies, "")),
-				keys(Objects.toString(concurrencies, "")));
+		KeysWithOwnLimits own = ownLimits(limits);
 		assertThat(advice.adviceForOwnLimits(own).orElseGet(() -> advice.advice(() -> true, (type) -> false)).kind())
 			.as(name)
 			.isEqualTo(step);
@@ -96,8 +102,22 @@ class BacklogAdviceTests {
 		assertThat(advice.pausedCulprit((job) -> sampledJobIsPaused).isPresent()).isEqualTo(expected);
 	}
 
-	private static Set<String> keys(String names) {
-		return Set.of(StringUtils.tokenizeToStringArray(names, " "));
+	@Test
+	void manyKeysWithPlansGetMoreSlots() {
+		Shares listed = shares("a:1 b:1 c:1 d:1");
+		Shares ready = new Shares(5_000, false, List.of(share("import", 5_000)), listed.keys(), List.of(), 1, 5_000,
+				5_000);
+		QueueLimits none = QueueLimits.none();
+		BacklogAdvice advice = new BacklogAdvice(new QueueShares(ready, shares("e:1 f:1")),
+				new Tuning(none, false, none, none, List.of()), new Backlog(null, true, 16), List.of());
+		assertThat(advice.adviceForOwnLimits(ownLimits("a:2 b:2 c:2 d:2"))).isEmpty();
+		assertThat(advice.advice(() -> true, (type) -> false).kind()).isEqualTo(NextStep.LATE);
+	}
+
+	private static KeysWithOwnLimits ownLimits(String byKey) {
+		return new KeysWithOwnLimits(Stream.of(byKey.split(" "))
+			.collect(Collectors.toMap((limit) -> limit.substring(0, 1), (limit) -> (limit.endsWith("r"))
+					? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(limit.substring(2))))));
 	}
 
 	private static Shares shares(String byKey) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What the nodes are told when the limits of a key change.
+ * The hints that the nodes get when the limits of a key change.
  */
 class KeyLimitHintsIntegrationTests extends AbstractSteppedWorkersTests {
 
