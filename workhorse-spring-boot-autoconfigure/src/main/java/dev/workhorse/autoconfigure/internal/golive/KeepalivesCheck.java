@@ -35,10 +35,10 @@ final class KeepalivesCheck extends Check {
 			return Finding.met("PostgreSQL notices a vanished client after %d s.".formatted(seconds));
 		}
 		Map<Setting, String> values = new LinkedHashMap<>();
-		values.put(idle, "20s");
-		values.put(interval, "10s");
+		values.put(idle, "20");
+		values.put(interval, "10");
 		values.put(count, "3");
-		values.put(database.setting("tcp_user_timeout"), "50s");
+		values.put(database.setting("tcp_user_timeout"), "50000");
 		return Finding.open("The open transactions of a vanished node keep their locks for %d minutes."
 			.formatted(Duration.ofSeconds(seconds).toMinutes()), Setting.changeForSessions(values));
 	}

@@ -21,8 +21,9 @@ final class LoginCheck extends Check {
 		if (facts.application().property(PROPERTY).strip().equalsIgnoreCase("refuse")) {
 			return Finding.met("The endpoint refuses requests without a login.");
 		}
-		return Finding.open("If your security rules let somebody in without a login, the endpoint serves them.",
-				Fix.of("Give the page a login with Spring Security, and then set %s.", PROPERTY + "=refuse"));
+		return Finding.open("If your security rules let somebody in without a login, the endpoint serves them.", Fix.of(
+				"Give the page a login with Spring Security, and then set %s. If a gateway protects the page instead, accept this check.",
+				PROPERTY + "=refuse"));
 	}
 
 }

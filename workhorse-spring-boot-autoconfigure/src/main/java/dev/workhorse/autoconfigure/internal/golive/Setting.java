@@ -3,6 +3,7 @@ package dev.workhorse.autoconfigure.internal.golive;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +33,7 @@ record Setting(String name, String value, String source) {
 
 	/**
 	 * Say how to change several settings for the application's sessions.
+	 * @param values without units, which would need quotes in SQL and none in a URL
 	 */
 	static Fix changeForSessions(Map<Setting, String> values) {
 		List<String> ofClient = new ArrayList<>();
@@ -58,22 +60,29 @@ record Setting(String name, String value, String source) {
 	 * Say how to change a setting that the server reloads.
 	 */
 	Fix changeOnServer(String value) {
-		return changeOnServer(value, " select pg_reload_conf();", "");
+		// PostgreSQL refuses both statements in one command.
+		return changeOnCommandLine(value)
+			.orElseGet(() -> Fix.of("As a superuser, run %s and then run %s or change it in your provider's console.",
+					alterSystem(value), "select pg_reload_conf();"));
 	}
 
 	/**
 	 * Say how to change a setting that the server reads only at its start.
 	 */
 	Fix changeWithRestart(String value) {
-		return changeOnServer(value, "", " and restart PostgreSQL,");
+		return changeOnCommandLine(value).orElseGet(
+				() -> Fix.of("As a superuser, run %s and restart PostgreSQL, or change it in your provider's console.",
+						alterSystem(value)));
 	}
 
-	private Fix changeOnServer(String value, String furtherSql, String furtherStep) {
-		if (this.source.equals("command line")) {
-			return Fix.of("Set %s on PostgreSQL's command line, and restart it.", this.name + "=" + value);
-		}
-		return Fix.of("As a superuser, run %s" + furtherStep + " or change it in your provider's console.",
-				"alter system set %s = %s;%s".formatted(this.name, value, furtherSql));
+	private Optional<Fix> changeOnCommandLine(String value) {
+		return (this.source.equals("command line"))
+				? Optional.of(Fix.of("Set %s on PostgreSQL's command line, and restart it.", this.name + "=" + value))
+				: Optional.empty();
+	}
+
+	private String alterSystem(String value) {
+		return "alter system set %s = %s;".formatted(this.name, value);
 	}
 
 }

@@ -19,7 +19,7 @@ final class StatementTimeoutCheck extends Check {
 		}
 		return Finding
 			.open("A statement is cancelled after %d ms, but counting and removing jobs takes seconds in large tables."
-				.formatted(timeout.number()), timeout.changeForSessions("30s"));
+				.formatted(timeout.number()), timeout.changeForSessions(String.valueOf(MIN_MILLIS)));
 	}
 
 }

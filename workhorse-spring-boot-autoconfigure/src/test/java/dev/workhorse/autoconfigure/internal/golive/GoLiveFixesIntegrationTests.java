@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.Driver;
 
@@ -183,12 +184,13 @@ class GoLiveFixesIntegrationTests {
 		this.shop.meet(this.shop.check(), "statement-timeout");
 	}
 
-	@Test
-	void settingOfThePoolIsChangedThere() {
+	@ParameterizedTest
+	@CsvSource({ "synchronous_commit=off, durability", "statement_timeout=5000, statement-timeout" })
+	void settingOfThePoolIsChangedThere(String setting, String check) {
 		String initSql = "spring.datasource.hikari.connection-init-sql=set ";
-		GoLiveReport.Entry entry = this.shop.set(initSql + "synchronous_commit=off").check().entry("durability");
+		GoLiveReport.Entry entry = this.shop.set(initSql + setting).check().entry(check);
 		assertThat(entry.fix()).contains("in the pool's init SQL");
-		assertThat(this.shop.set(initSql + entry.snippets().get(0)).check().status("durability")).isEqualTo("met");
+		assertThat(this.shop.set(initSql + entry.snippets().get(0)).check().status(check)).isEqualTo("met");
 	}
 
 	@Test

@@ -184,7 +184,9 @@ final class Shop {
 			else if (fix.contains("application's database user, run " + snippet)) {
 				execute(signIn(this.url), snippet);
 			}
-			else if (fix.contains("superuser, run " + snippet) || fix.contains("administrator, run " + snippet)) {
+			else if (Stream.of("superuser,", "administrator,", "and then")
+				.anyMatch((lead) -> fix.contains(lead + " run " + snippet))) {
+				assertThat(snippet).as("a single statement").containsOnlyOnce(";");
 				administer(snippet);
 			}
 			else {
