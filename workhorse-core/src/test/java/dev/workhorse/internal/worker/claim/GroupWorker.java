@@ -21,6 +21,12 @@ public final class GroupWorker {
 
 	static final int LIMIT = 2;
 
+	/**
+	 * Fewer than the test's six groups allow together, or one node could keep them all.
+	 * Two nodes have more.
+	 */
+	private static final int SLOTS = 10;
+
 	private GroupWorker() {
 	}
 
@@ -31,7 +37,7 @@ public final class GroupWorker {
 		pool.setMaximumPoolSize(12);
 		JdbcTemplate jdbc = new JdbcTemplate(pool);
 		Workhorse node = Workhorse.builder(pool)
-			.workOn(QUEUE, 32)
+			.workOn(QUEUE, SLOTS)
 			.limitPerKey(QUEUE, LIMIT)
 			.lease(Nodes.LEASE)
 			.pollInterval(Duration.ofMillis(50))
