@@ -53,7 +53,7 @@ final class MetricsCheck extends Check {
 	private static Fix exposePrometheus(Application application) {
 		List<String> exposed = application.listProperty(EXPOSURE);
 		if (exposed.contains("*") || exposed.contains("prometheus")) {
-			return Fix.of("Do not exclude the endpoint prometheus, or deny access to it.");
+			return Fix.of("Remove the property that excludes the endpoint prometheus or denies access to it.");
 		}
 		String others = (exposed.isEmpty()) ? "health" : String.join(",", exposed);
 		return Fix.of("For Prometheus, set %s.", EXPOSURE + "=" + others + ",prometheus");

@@ -37,7 +37,8 @@ final class PoolCheck extends Check {
 			return Finding.met(sizes);
 		}
 		int size = queue.getValue() + FOR_REQUESTS + ((node.pools().own().isEmpty()) ? FOR_WORKER : 0);
-		Fix fix = Fix.of("Raise the pool to " + size + " connections, or more if handlers need two each.");
+		Fix fix = Fix.of("Raise the pool to " + size + " connections, or to " + (size + queue.getValue())
+				+ " if handlers need two each.");
 		return Finding.open(
 				sizes + " Transactional handlers can take them all. Requests then wait, and so do handlers that "
 						+ "reach REQUIRES_NEW.",

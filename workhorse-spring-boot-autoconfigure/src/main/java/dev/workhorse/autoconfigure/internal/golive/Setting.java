@@ -52,7 +52,9 @@ record Setting(String name, String value, String source) {
 					+ "or in the pool's init SQL.", assignment));
 		Stream<Fix> inDatabase = Stream.of(String.join(" ", statements))
 			.filter((sql) -> !sql.isEmpty())
-			.map((sql) -> Fix.of("Sign in as your application's database user, run %s and restart the nodes.", sql));
+			.map((sql) -> Fix.of("Sign in as your application's database user, run %s and restart the nodes."
+					+ ((sql.contains("your_database")) ? " Put your database's name in place of your_database." : ""),
+					sql));
 		return Stream.concat(inApplication, inDatabase).reduce(Fix::and).orElseThrow();
 	}
 
