@@ -122,8 +122,8 @@ class FindJobsPageIntegrationTests {
 		assertThat(browser.awaitText("4 jobs found.")).contains("key invo…08", "invoice R-8", "customer:acme",
 				"The queue billing is paused", "Attempt 1 failed", "Scheduled for", "Waiting for the signal approved");
 		assertThat(texts(browser, ".job-rows .state")).containsExactly("ready", "scheduled", "waiting", "retrying");
-		assertThat(texts(browser, ".job-actions button")).containsExactly("Run now…", "Reschedule…", "Cancel…",
-				"Remove waiting jobs…");
+		assertThat(texts(browser, ".job-actions button")).containsExactly("Run now…", "Reschedule…", "Change priority…",
+				"Move…", "Cancel…", "Remove waiting jobs…");
 		page.inspect("waiting-invoices");
 		browser.look(390, 664, false);
 		assertThat(
