@@ -66,18 +66,18 @@ class MovesPageIntegrationTests {
 	@Test
 	void jobsOfAMisspeltQueueAreMovedToTheSuggestedOne() throws Exception {
 		this.workers.deploy(this.handlers, ONE_SLOT);
-		UUID id = enqueue("mail", "defualt");
-		enqueue("mail", "defualt");
+		UUID id = enqueue("mail", "bluk");
+		enqueue("mail", "bluk");
 		this.workers.pass(Duration.ofMinutes(1));
-		this.issues.read("unhandled", NextStep.MISSPELT_QUEUE, "defualt", "default");
-		assertThat(this.issues.button()).isEqualTo("Move to 'default'…");
-		this.issues.choose("Move to 'default'…");
-		assertThat(this.browser.awaitText("Move 2 jobs to default?")).doesNotContain("No live node");
+		this.issues.read("unhandled", NextStep.MISSPELT_QUEUE, "bluk", "bulk");
+		assertThat(this.issues.button()).isEqualTo("Move to 'bulk'…");
+		this.issues.choose("Move to 'bulk'…");
+		assertThat(this.browser.awaitText("Move 2 jobs to bulk?")).doesNotContain("No live node");
 		page.inspect("move-misspelt");
 		page.completeBulkAction("Move 2 jobs");
 		assertAllDone(2);
 		assertThat(page.open("job/" + id).awaitText("Attempt 1 succeeded")).contains("Moved",
-				"by ada: defualt to default: ticket 4711");
+				"by ada: bluk to bulk: ticket 4711");
 	}
 
 	@Test

@@ -61,24 +61,26 @@ final class MissingHandlers {
 	}
 
 	/**
-	 * How many characters have to be inserted, removed or replaced to make one name the
-	 * other.
+	 * How many characters have to be inserted, removed, replaced or swapped with their
+	 * neighbour to make one name the other.
 	 */
 	private static int editDistance(String from, String to) {
-		int[] row = new int[to.length() + 1];
-		for (int j = 0; j <= to.length(); j++) {
-			row[j] = j;
-		}
-		for (int i = 1; i <= from.length(); i++) {
-			int diagonal = row[0];
-			row[0] = i;
-			for (int j = 1; j <= to.length(); j++) {
-				int replaced = diagonal + ((from.charAt(i - 1) != to.charAt(j - 1)) ? 1 : 0);
-				diagonal = row[j];
-				row[j] = Math.min(replaced, 1 + Math.min(diagonal, row[j - 1]));
+		int[][] edits = new int[from.length() + 1][to.length() + 1];
+		for (int i = 0; i <= from.length(); i++) {
+			for (int j = 0; j <= to.length(); j++) {
+				if (i == 0 || j == 0) {
+					edits[i][j] = i + j;
+					continue;
+				}
+				int replaced = edits[i - 1][j - 1] + ((from.charAt(i - 1) != to.charAt(j - 1)) ? 1 : 0);
+				edits[i][j] = Math.min(replaced, 1 + Math.min(edits[i - 1][j], edits[i][j - 1]));
+				if (i > 1 && j > 1 && from.charAt(i - 1) == to.charAt(j - 2)
+						&& from.charAt(i - 2) == to.charAt(j - 1)) {
+					edits[i][j] = Math.min(edits[i][j], edits[i - 2][j - 2] + 1);
+				}
 			}
 		}
-		return row[to.length()];
+		return edits[from.length()][to.length()];
 	}
 
 }
