@@ -192,7 +192,7 @@ class KeyLimitsPageIntegrationTests {
 		Polling.await("one job at a time").until(() -> count("ready") == 25 && count("running") == 1);
 
 		this.issues.read("late", NextStep.KEY_AT_LIMIT);
-		assertThat(this.issues.text()).contains("keys with limits of their own");
+		assertThat(this.issues.text()).contains("a key with limits of its own");
 		this.issues.choose("Pause key…");
 		page.confirm("Pause");
 		this.browser.awaitText("The jobs are paused");
@@ -260,13 +260,22 @@ class KeyLimitsPageIntegrationTests {
 	}
 
 	@Test
+	void longPeriodIsShownInDaysAndARemovalGoesToTheLog() throws Exception {
+		this.limits.override("default", "acme", KeyLimit.none().withRate(1000, DAY.multipliedBy(30)), AUDIT);
+		page.open("queues").awaitText("rate 1,000 per 30 days");
+		this.browser.click("Remove override…");
+		this.browser.awaitText("Recorded in the application’s log");
+	}
+
+	@Test
 	void queuesLoadWhileAnOlderNodeAnswers() throws Exception {
 		enqueue("acme", 1);
 		page.open("jobs").awaitText("1 job");
-		this.browser.run("""
-				const direct = fetch;
-				window.fetch = async (url, options) =>
-				  (String(url).includes('key-overrides') ? new Response('', { status: 404 }) : direct(url, options));""");
+		this.browser
+			.run("""
+					const direct = fetch;
+					window.fetch = async (url, options) =>
+					  (String(url).includes('key-overrides') ? new Response('', { status: 404 }) : direct(url, options));""");
 		this.browser.click("Queues");
 		this.browser.awaitText("1 queue");
 	}

@@ -71,8 +71,8 @@ class BacklogAdviceTests {
 			the same after the remedy   | a:900 b:20      | a:8 b:8         | a:8             | KEY_AT_LIMIT
 			the same without a victim   | a:900           | a:16            | a:20            | LATE
 			flood below its own rate    | b:900 c:20      | b:16            | b:r             | TAKE_TURNS
-			all keys at their own rates | a:9 b:9 c:9 d:9 | b:1             | a:r b:r c:r d:r | KEY_AT_LIMIT
-			all keys at tight plans     | a:9 b:9 c:9 d:9 | a:2 b:2 c:1     | a:2 b:2 c:2 d:2 | KEY_AT_LIMIT
+			all keys at their own rates | a:9 b:9 c:9 d:9 | b:1             | a:r b:r c:r d:r | KEYS_AT_OWN_LIMITS
+			all keys at tight plans     | a:9 b:9 c:9 d:9 | a:2 b:2 c:1     | a:2 b:2 c:2 d:2 | KEYS_AT_OWN_LIMITS
 			loose plans, between claims | a:9 b:9 c:9 d:9 | a:4 b:4 c:4 d:3 | a:8 b:8 c:8 d:8 | LATE
 			the others lack slots       | a:9 b:9 c:9 d:9 | b:6 c:5 d:5     | a:r             | LATE
 			two keys that lack slots    | a:550 b:450     | a:8 b:8         | a:r             | LATE

@@ -29,7 +29,7 @@ export function RemoveOverride({ override: { id, queue, concurrencyKey, limit } 
     return outcome === 'reset' ? `Removed the override in ${queue}.` : 'Nothing was removed: this override has ended, or another has replaced it.';
   }
   return html`
-    <${Act} label="Remove override…" title=${`Remove this override in ${queue}?`} confirm="Remove" run=${run}
+    <${Act} label="Remove override…" title=${`Remove this override in ${queue}?`} confirm="Remove" recordedIn="the application’s log" run=${run}
       text=${html`The key <${ConcurrencyKey} value=${concurrencyKey} /> has ${limitText(limit)}. It returns to its plan, or else to the queue’s limits.`} />`;
 }
 

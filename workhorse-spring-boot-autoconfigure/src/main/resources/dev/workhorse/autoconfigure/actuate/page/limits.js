@@ -25,7 +25,10 @@ const LIMITS = [
 const PERIODS = { PT1S: 'second', PT1M: 'minute', PT1H: 'hour', PT24H: 'day' };
 
 /** @param {string} period An ISO 8601 duration. */
-export const periodName = (period) => PERIODS[period] ?? period.slice(2).toLowerCase();
+export function periodName(period) {
+  const days = Number(period.match(/^PT(\d+)H$/)?.[1]) / 24;
+  return PERIODS[period] ?? (Number.isInteger(days) ? `${days} days` : period.slice(2).toLowerCase());
+}
 
 /**
  * @param {Limit} limit

@@ -19,7 +19,7 @@ export const announce = (message) => say(message);
 /**
  * Ask before something is done. It has a title, a text that says what happens, an optional warning, the label of the
  * button, and run({ by, reason }), which does it and returns a message. Set danger if it cannot be undone. The values of
- * optional fields are passed to run, too.
+ * optional fields are passed to run, too. Set recordedIn if no timeline records it.
  */
 export const act = (action) => ask({ ...action });
 
@@ -76,7 +76,7 @@ export function Question() {
           ${action.fields}
           ${!who && html`<label>Your name<input name="by" required maxlength="60" defaultValue=${localStorage.getItem('by')} /></label>`}
           <label>Reason<input name="reason" required maxlength="60" autofocus /></label>
-          <p class="hint">Recorded in the timeline${who && ` as ${who}`}.</p>
+          <p class="hint">Recorded in ${action.recordedIn ?? 'the timeline'}${who && ` as ${who}`}.</p>
           <div class="buttons">
             <button type="button" onClick=${() => dialog.current.close()}>Go back</button>
             <button class=${action.danger ? 'primary danger' : 'primary'}>${action.confirm}</button>
