@@ -41,6 +41,9 @@ export function useStopOnEscape(running, stop) {
   }, [running]);
 }
 
+/** A `ref` for a field or button that appears after the dialog has opened. @param {HTMLElement | null} element */
+export const takeFocus = (element) => element?.focus();
+
 /** @param {{ focus?: boolean }} props Set `focus` if the fields appear after the dialog has opened. */
 export function AuditFields({ focus }) {
   const reason = useRef();

@@ -2,6 +2,7 @@
 
 import { html, useEffect, useState } from './preact.js';
 import { get } from './api.js';
+import { takeFocus } from './dialog.js';
 import { many } from './format.js';
 import { link } from './route.js';
 
@@ -23,9 +24,6 @@ function queuesServing(nodes, types) {
   return [...new Set(live.flatMap(({ queues }) => queues))].filter((queue) => types.every((type) => serves(queue, type))).sort();
 }
 
-/** The fields appear after the dialog has opened. @param {HTMLElement | null} field */
-const focus = (field) => field?.focus();
-
 /** @param {{ from?: string, types?: string[] }} props */
 export function QueueChoice({ from, types = [] }) {
   const [queues, setQueues] = useState(undefined);
@@ -40,7 +38,7 @@ export function QueueChoice({ from, types = [] }) {
   return html`
     ${queues.length > 0 && html`
       <label>To queue
-        <select ref=${focus} name=${isTyped ? undefined : 'toQueue'} required value=${chosen}
+        <select ref=${takeFocus} name=${isTyped ? undefined : 'toQueue'} required value=${chosen}
             onChange=${(/** @type {{ target: HTMLSelectElement }} */ event) => setChosen(event.target.value)}>
           <option value="" disabled>Choose one that serves them</option>
           ${queues.map((/** @type {string} */ queue) => html`<option key=${queue} value=${queue}>${queue}</option>`)}
@@ -48,7 +46,7 @@ export function QueueChoice({ from, types = [] }) {
         </select>
       </label>`}
     ${isTyped && html`
-      <label>Name of the queue<input ref=${focus} name="toQueue" required autocomplete="off" autocapitalize="off" /></label>
+      <label>Name of the queue<input ref=${takeFocus} name="toQueue" required autocomplete="off" autocapitalize="off" /></label>
       <p class="hint">${queues.length === 0 && 'Found no other queue that serves these jobs. '}They wait in the queue until a node serves it.</p>`}`;
 }
 

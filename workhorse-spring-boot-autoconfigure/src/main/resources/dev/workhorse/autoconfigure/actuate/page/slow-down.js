@@ -3,7 +3,7 @@
 import { html, useEffect, useState } from './preact.js';
 import { get, post } from './api.js';
 import { ConcurrencyKey } from './concurrency-key.js';
-import { AuditFields, Failure, openDialog, submitted } from './dialog.js';
+import { AuditFields, Failure, openDialog, submitted, takeFocus } from './dialog.js';
 import { concurrencyText, limitText, raises, rateText } from './key-limit.js';
 import { RemoveOverride } from './key-overrides.js';
 import { PeriodField } from './limits.js';
@@ -109,9 +109,6 @@ function OverrideForm({ job, limits, suggested, onDone, close }) {
     </form>`;
 }
 
-/** @param {HTMLElement | null} element */
-const focus = (element) => element?.focus();
-
 /** @param {{ job: Job, result: Result, close: () => void }} props */
 const Overridden = ({ job, result: { outcome, warnings = [], limit, until }, close }) => html`
   <h2 id="dialog-title">${outcome === 'overridden' ? 'The limits are overridden' : 'The key already had this override'}</h2>
@@ -121,7 +118,7 @@ const Overridden = ({ job, result: { outcome, warnings = [], limit, until }, clo
     ${warnings.map((text) => html`<p class="warning">${text}</p>`)}
   </div>
   <p class="hint">Running jobs finish. Overrides are listed under Queues.</p>
-  <div class="buttons"><button ref=${focus} onClick=${close}>Close</button></div>`;
+  <div class="buttons"><button ref=${takeFocus} onClick=${close}>Close</button></div>`;
 
 /** @param {{ job: Job, suggested?: number, close: () => void }} props */
 function SlowDownDialog({ job, suggested, close }) {
