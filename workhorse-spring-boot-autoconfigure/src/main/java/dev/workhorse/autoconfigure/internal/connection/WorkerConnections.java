@@ -18,7 +18,7 @@ import org.springframework.util.ClassUtils;
 public final class WorkerConnections implements SmartLifecycle, AutoCloseable {
 
 	/** Whether HikariCP is on the class path. */
-	static final boolean HIKARI_PRESENT = ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource",
+	public static final boolean HIKARI_PRESENT = ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource",
 			WorkerConnections.class.getClassLoader());
 
 	private final DataSource applicationDataSource;

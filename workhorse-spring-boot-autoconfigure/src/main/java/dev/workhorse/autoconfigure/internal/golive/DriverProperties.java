@@ -14,6 +14,7 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariConfigMXBean;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.workhorse.autoconfigure.internal.connection.WorkerConnections;
 import org.apache.tomcat.jdbc.pool.DataSourceProxy;
 import org.apache.tomcat.jdbc.pool.PoolConfiguration;
 import org.jspecify.annotations.Nullable;
@@ -36,13 +37,8 @@ record DriverProperties(Properties values, boolean complete) {
 	/** The file from which the driver takes its defaults. */
 	static final String DEFAULTS_FILE = "org/postgresql/driverconfig.properties";
 
-	private static final boolean HIKARI_PRESENT = isPresent("com.zaxxer.hikari.HikariDataSource");
-
-	private static final boolean TOMCAT_POOL_PRESENT = isPresent("org.apache.tomcat.jdbc.pool.DataSourceProxy");
-
-	private static boolean isPresent(String type) {
-		return ClassUtils.isPresent(type, DriverProperties.class.getClassLoader());
-	}
+	private static final boolean TOMCAT_POOL_PRESENT = ClassUtils
+		.isPresent("org.apache.tomcat.jdbc.pool.DataSourceProxy", DriverProperties.class.getClassLoader());
 
 	/**
 	 * Read the properties.
@@ -81,7 +77,7 @@ record DriverProperties(Properties values, boolean complete) {
 	 * wrapping driver, which may change any property.
 	 */
 	private static @Nullable Properties findInPool(String url, DataSource pool) {
-		Properties found = (HIKARI_PRESENT) ? Hikari.find(url, pool) : null;
+		Properties found = (WorkerConnections.HIKARI_PRESENT) ? Hikari.find(url, pool) : null;
 		if (found == null && TOMCAT_POOL_PRESENT) {
 			found = Tomcat.find(url, pool);
 		}

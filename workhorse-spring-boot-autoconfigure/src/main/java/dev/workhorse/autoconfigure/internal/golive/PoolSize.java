@@ -6,12 +6,12 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariConfigMXBean;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.workhorse.autoconfigure.internal.connection.WorkerConnections;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.jdbc.DataSourceUnwrapper;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
-import org.springframework.util.ClassUtils;
 
 /**
  * The size of a connection pool.
@@ -21,9 +21,6 @@ import org.springframework.util.ClassUtils;
  * is known
  */
 record PoolSize(int max, @Nullable String property) {
-
-	private static final boolean HIKARI_PRESENT = ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource",
-			PoolSize.class.getClassLoader());
 
 	private static final Map<String, String> PROPERTY_BY_METADATA_CLASS = Map.of("TomcatDataSourcePoolMetadata",
 			"spring.datasource.tomcat.max-active", "CommonsDbcp2DataSourcePoolMetadata",
@@ -36,7 +33,7 @@ record PoolSize(int max, @Nullable String property) {
 	static PoolSize of(DataSource pool, Application application) {
 		// Spring Boot's providers are absent if its DataSourceAutoConfiguration is
 		// excluded.
-		PoolSize hikari = (HIKARI_PRESENT) ? Hikari.find(pool) : null;
+		PoolSize hikari = (WorkerConnections.HIKARI_PRESENT) ? Hikari.find(pool) : null;
 		if (hikari != null) {
 			return hikari;
 		}
