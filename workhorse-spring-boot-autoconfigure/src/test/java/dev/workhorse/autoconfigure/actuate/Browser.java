@@ -254,6 +254,14 @@ final class Browser implements AutoCloseable {
 	}
 
 	/**
+	 * Keep the page from hearing that a dialog has closed, as if the next frame never
+	 * came.
+	 */
+	void withholdCloseEvents() throws Exception {
+		run("addEventListener('close', (event) => event.stopPropagation(), { capture: true })");
+	}
+
+	/**
 	 * Assert that axe-core finds nothing in the page as it is now.
 	 */
 	void assertAccessible() throws Exception {

@@ -66,6 +66,22 @@ class FocusPageIntegrationTests {
 		awaitFocus(button);
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "Change limits", "Remove waiting jobs…" })
+	void dialogEndsBeforeTheBrowserReportsItsEnd(String button) throws Exception {
+		this.browser = page.open("queue/default");
+		this.browser.awaitText(button);
+		this.browser.withholdCloseEvents();
+		open(button);
+		this.browser.press("Escape", 27);
+		awaitFocus(button);
+		assertThat(countDialogs()).as("dialogs after Escape").isZero();
+		open(button);
+		this.browser.run("document.querySelector('dialog .buttons [type=button]').click()");
+		awaitFocus(button);
+		assertThat(countDialogs()).as("dialogs after the button").isZero();
+	}
+
 	@Test
 	void dialogStaysOpenIfTheBrowserReportsTheEndOfTheLastOneLate() throws Exception {
 		this.browser = page.open("queue/default");
@@ -158,6 +174,10 @@ class FocusPageIntegrationTests {
 		this.browser.press("Enter", 13);
 		Polling.await("a dialog")
 			.until(() -> this.browser.run("Boolean(document.activeElement.closest('dialog[open]'))").asBoolean());
+	}
+
+	private int countDialogs() throws Exception {
+		return this.browser.run("document.querySelectorAll('dialog').length").asInt();
 	}
 
 	private void update() throws Exception {

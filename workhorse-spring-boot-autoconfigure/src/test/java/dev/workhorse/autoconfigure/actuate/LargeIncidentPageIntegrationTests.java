@@ -97,9 +97,12 @@ class LargeIncidentPageIntegrationTests {
 	void goingBackStopsTheCountAndLeavesNothing() throws Exception {
 		Browser browser = openLettersOfThreePages();
 		browser.run(OLDER_NODE.formatted("++counts < 0"));
+		browser.withholdCloseEvents();
 		try (Connection gate = holdBackLaterPages()) {
 			browser.click("Run 60 again…");
 			browser.awaitText("Counting… 25 jobs so far.");
+			// Otherwise the discard could overtake that request, which would be refused.
+			Polling.await("the second page to begin").until(this::isAPageHeldBack);
 			browser.click("Go back");
 			Polling.await("the dialog to close").until(browser::text, (text) -> !text.contains("Counting…"));
 			gate.rollback();
@@ -228,6 +231,12 @@ class LargeIncidentPageIntegrationTests {
 			statement.execute("select pg_advisory_xact_lock(4711)");
 		}
 		return connection;
+	}
+
+	private boolean isAPageHeldBack() {
+		return this.jdbc.queryForObject(
+				"select exists (select from pg_stat_activity where datname = current_database() and wait_event = 'advisory')",
+				Boolean.class);
 	}
 
 	private void fail(String type, int jobs, String ago) {

@@ -13,12 +13,18 @@ const { who } = document.body.dataset;
 export function openDialog(content) {
   const dialog = document.body.appendChild(document.createElement('dialog'));
   dialog.setAttribute('aria-labelledby', 'dialog-title');
-  dialog.addEventListener('close', () => {
-    render(null, dialog);
-    dialog.remove();
-    refresh();
-  });
-  render(html`<${StoreHint} />${content(() => dialog.close())}`, dialog);
+  // The browser reports `close` only with the next frame, and the content must not go on working until then.
+  function close() {
+    if (dialog.isConnected) {
+      dialog.close();
+      render(null, dialog);
+      dialog.remove();
+      refresh();
+    }
+  }
+  dialog.addEventListener('cancel', close);
+  dialog.addEventListener('close', close);
+  render(html`<${StoreHint} />${content(close)}`, dialog);
   dialog.showModal();
 }
 
