@@ -44,6 +44,18 @@ export function time(value) {
 
 export const hourAndMinute = (value) => shortClock.format(new Date(value));
 
+/**
+ * A time in the browser's zone, as a field for a date and time takes it, with seconds. An invalid time is empty.
+ * @param {string | number} value
+ */
+export function fieldTime(value) {
+  const at = new Date(value);
+  return new Date(at.getTime() - at.getTimezoneOffset() * 60_000).toJSON()?.slice(0, 19) ?? '';
+}
+
+/** @param {string | number} value */
+export const fieldMinute = (value) => fieldTime(value).slice(0, 16);
+
 export const fullTime = (value) => full.format(new Date(value));
 
 export const simpleName = (className) => className.split(/[.$]/).at(-1);

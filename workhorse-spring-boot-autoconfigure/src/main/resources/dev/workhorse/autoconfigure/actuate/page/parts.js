@@ -1,7 +1,7 @@
 // Small things that several views show.
 
 import { html } from './preact.js';
-import { fullTime, time } from './format.js';
+import { fieldMinute, fullTime, time } from './format.js';
 import { jobAddress, link } from './route.js';
 
 export const Time = ({ at }) => (at ? html`<time datetime=${at} title=${fullTime(at)}>${time(at)}</time>` : '–');
@@ -61,11 +61,8 @@ const valueOf = ({ type, value }) => (type === 'datetime-local' && value ? new D
 
 export const Field = ({ name, label, filter }) => html`<label>${label}<input name=${name} defaultValue=${filter[name]} /></label>`;
 
-export function TimeField({ name, label, filter }) {
-  const at = new Date(filter[name] ?? NaN);
-  const local = isNaN(at) ? '' : new Date(at - at.getTimezoneOffset() * 60000).toISOString().slice(0, 16);
-  return html`<label>${label}<input type="datetime-local" name=${name} defaultValue=${local} /></label>`;
-}
+export const TimeField = ({ name, label, filter }) => html`
+  <label>${label}<input type="datetime-local" name=${name} defaultValue=${fieldMinute(filter[name] ?? NaN)} /></label>`;
 
 export const Next = ({ view, filter, page, first = 'Latest', next = 'Older' }) => html`
   <p class="pages">

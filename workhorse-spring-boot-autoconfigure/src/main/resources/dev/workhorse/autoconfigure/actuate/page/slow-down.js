@@ -8,6 +8,7 @@ import { concurrencyText, limitText, raises, rateText } from './key-limit.js';
 import { RemoveOverride } from './key-overrides.js';
 import { PeriodField } from './limits.js';
 import { Table, Time } from './parts.js';
+import { UntilField } from './pause-part.js';
 import { mayAct } from './question.js';
 
 /**
@@ -16,14 +17,6 @@ import { mayAct } from './question.js';
  * @typedef {{ id: string, queue: string, concurrencyKey: string }} Job
  * @typedef {{ outcome: string, warnings?: string[], limit: Limit, until?: string }} Result
  */
-
-const MINUTE = 60_000;
-
-/**
- * Rounds a time up to a whole minute, as a field for a local date and time takes it.
- * @param {number} time
- */
-const inField = (time) => new Date((Math.ceil(time / MINUTE) - new Date(time).getTimezoneOffset()) * MINUTE).toISOString().slice(0, 16);
 
 /** @type {{ name: string, cell: (row: Record<string, string | undefined>) => unknown }[]} */
 const COLUMNS = [
@@ -67,8 +60,7 @@ const Fields = ({ limits: { perKey, plan, override, ordered }, first }) => html`
     <label>Rate<input type="number" name="rateLimit" min="1" defaultValue=${first.rateLimit} /></label>
     <${PeriodField} name="ratePeriod" label="Rate" period=${first.ratePeriod ?? plan?.ratePeriod ?? perKey.ratePeriod} />
   </div>
-  <label>Until (optional)<input type="datetime-local" name="until" min=${inField(Date.now())}
-    defaultValue=${override?.until && inField(Date.parse(override.until))} /></label>`;
+  <${UntilField} until=${override?.until} />`;
 
 /** @param {{ job: Job, limits: KeyLimits, suggested?: number, onDone: (result: Result) => void, close: () => void }} props */
 function OverrideForm({ job, limits, suggested, onDone, close }) {

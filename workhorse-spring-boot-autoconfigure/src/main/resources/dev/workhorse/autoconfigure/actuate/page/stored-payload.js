@@ -1,6 +1,7 @@
 // Fills the payload form from a stored payload. Numbers stay text throughout, because a script would round them.
 
 import { Unchanged, kindOf } from './answer-form.js';
+import { fieldTime } from './format.js';
 
 /** @typedef {import('./answer-form.js').Schema} Schema */
 /** @typedef {any} Tree Parsed JSON in which each string, number, boolean and null is its JSON text. */
@@ -51,8 +52,7 @@ const memberSchema = ({ properties = {} }, name) => (Object.hasOwn(properties, n
 function shownText(json, { format = '' }) {
   const text = json.startsWith('"') ? JSON.parse(json) : json;
   if (format === 'date-time') {
-    const at = new Date(text);
-    return new Date(at.getTime() - at.getTimezoneOffset() * 60_000).toJSON()?.slice(0, 19) ?? '';
+    return fieldTime(text);
   }
   return format.endsWith('-local') ? text.replace(/\.\d+$/, '') : text;
 }
