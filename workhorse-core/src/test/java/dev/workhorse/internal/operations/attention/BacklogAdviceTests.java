@@ -59,9 +59,8 @@ class BacklogAdviceTests {
 			.map((key) -> key.share().name())).isEqualTo(Optional.ofNullable(culprit));
 	}
 
-	// The queue has 16 slots. An own limit is a concurrency, or "r" for only a rate. If
-	// the
-	// key a has a rate, that holds back the oldest ready job.
+	// The queue has 16 slots. An own limit is a concurrency, or "r" for only a rate.
+	// If the key a has a rate, that holds back the oldest ready job.
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', useHeadersInDisplayName = true, textBlock = """
 			case                        | ready           | running         | own limits      | step
