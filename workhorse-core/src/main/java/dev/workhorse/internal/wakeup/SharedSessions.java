@@ -1,9 +1,7 @@
 package dev.workhorse.internal.wakeup;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -15,8 +13,8 @@ import java.util.concurrent.TimeoutException;
 import javax.sql.DataSource;
 
 import dev.workhorse.internal.loop.SharedThreads;
+import dev.workhorse.internal.sql.Backend;
 import dev.workhorse.internal.sql.DatabaseFailure;
-import org.postgresql.PGConnection;
 
 import org.springframework.jdbc.support.JdbcUtils;
 
@@ -40,12 +38,10 @@ final class SharedSessions {
 	 * pooler and no second connection is free, the result is {@code true}, to be safe.
 	 */
 	static boolean mayShareSession(Connection connection, DataSource pool) throws SQLException {
-		int session = backendPid(connection);
-		// Without a pooler, the process id that the driver got on connecting is that of
-		// the server session. A pooler reports an id of its own instead.
-		if (session == connection.unwrap(PGConnection.class).getBackendPID()) {
+		if (Backend.isDirect(connection)) {
 			return false;
 		}
+		int session = Backend.pid(connection);
 		// Get the second connection on another thread, so that the wait can be limited. A
 		// pool with only one connection would block until its own timeout.
 		CompletableFuture<Connection> second = CompletableFuture.supplyAsync(() -> connect(pool),
@@ -53,7 +49,7 @@ final class SharedSessions {
 		try {
 			Connection other = second.get(MAX_CONNECTION_WAIT.toMillis(), TimeUnit.MILLISECONDS);
 			for (int i = 0; i < MAX_BACKEND_PID_CHECKS; i++) {
-				if (backendPid(other) == session || backendPid(connection) != session) {
+				if (Backend.pid(other) == session || Backend.pid(connection) != session) {
 					return true;
 				}
 			}
@@ -80,14 +76,6 @@ final class SharedSessions {
 		}
 		catch (SQLException ex) {
 			throw new CompletionException(ex);
-		}
-	}
-
-	private static int backendPid(Connection connection) throws SQLException {
-		try (Statement statement = connection.createStatement();
-				ResultSet row = statement.executeQuery("select pg_backend_pid()")) {
-			row.next();
-			return row.getInt(1);
 		}
 	}
 

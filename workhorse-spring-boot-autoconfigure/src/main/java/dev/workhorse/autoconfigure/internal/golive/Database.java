@@ -6,6 +6,7 @@ import java.util.List;
 
 import javax.sql.DataSource;
 
+import dev.workhorse.internal.sql.Backend;
 import dev.workhorse.internal.sql.NetworkTimeout;
 import dev.workhorse.internal.sql.SqlStatement;
 import org.postgresql.PGConnection;
@@ -26,8 +27,6 @@ final class Database {
 	private static final SqlStatement FIND_CONNECTION_LIMITS = SqlStatement.load(Database.class,
 			"find-connection-limits.sql");
 
-	private static final SqlStatement FIND_BACKEND = SqlStatement.load(Database.class, "find-backend.sql");
-
 	private static final String HIDDEN_DRIVER = "A wrapper hides PostgreSQL's driver.";
 
 	private final Reading<Integer> socketTimeoutMillis;
@@ -46,7 +45,7 @@ final class Database {
 		this.url = Reading.of(HIDDEN_DRIVER,
 				() -> ((Connection) connection.unwrap(PGConnection.class)).getMetaData().getURL());
 		this.pooled = Reading.of("This node could not tell whether a pooler is in between.",
-				() -> isPooled(connection));
+				() -> !NetworkTimeout.call(connection, Backend::isDirect));
 		this.settings = Reading.of("This node could not read pg_settings.", () -> query(connection, FIND_SETTINGS,
 				(row, index) -> new Setting(row.getString("name"), row.getString("setting"), row.getString("source"))));
 		this.limits = Reading.of("This node could not read pg_roles or pg_database.",
@@ -60,12 +59,6 @@ final class Database {
 		try (Connection connection = connections.getConnection()) {
 			return new Database(connection);
 		}
-	}
-
-	// A pooler gives its clients a process id of its own.
-	private static boolean isPooled(Connection connection) throws SQLException {
-		int backend = query(connection, FIND_BACKEND, (row, index) -> row.getInt("pid")).get(0);
-		return backend != connection.unwrap(PGConnection.class).getBackendPID();
 	}
 
 	private static <T> List<T> query(Connection connection, SqlStatement statement, RowMapper<T> row)
