@@ -173,9 +173,17 @@ function control(kind, { schema, onChange }, shared) {
   if (kind === 'json' || kind === 'lines') {
     return html`<textarea ...${shared} rows=${Math.min(Math.max(shared.value.split('\n').length, 3), 14)} spellcheck=${false} onInput=${change} />`;
   }
-  // Not type="number", which silently drops a decimal comma in some languages. A time control refuses seconds unless its step allows them.
-  return html`<input ...${shared} type=${INPUT_TYPES[schema.format ?? ''] ?? 'text'} placeholder=${schema.examples?.[0]}
-    step=${/:\d\d:/.test(shared.value) ? 1 : null} autocomplete="off" onInput=${change} />`;
+  // Not type="number", which silently drops a decimal comma in some languages.
+  return html`<${Line} ...${shared} type=${INPUT_TYPES[schema.format ?? ''] ?? 'text'} placeholder=${schema.examples?.[0]} onInput=${change} />`;
+}
+
+/**
+ * A time control refuses seconds unless its step allows them. The step stays, because a new one would empty a half-typed time.
+ * @param {{ value: string }} props
+ */
+function Line(props) {
+  const [hasSeconds] = useState(/:\d\d:/.test(props.value));
+  return html`<input ...${props} step=${hasSeconds ? 1 : null} autocomplete="off" />`;
 }
 
 /**
