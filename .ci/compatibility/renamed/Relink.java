@@ -23,7 +23,8 @@ import org.objectweb.asm.commons.Remapper;
  * directory to write to. A line of the list is {@code old.Class new.Class} or
  * {@code old.Class#oldMember newMember}, without the prefix {@code dev.workhorse}. For a
  * member, name the class through which the test uses it. A static method that has become
- * a getter of {@code Internals} is {@code old.Class#oldMethod getter()}.
+ * a getter of {@code Internals} is {@code old.Class#oldMethod getter()}. A method with a
+ * new last parameter is {@code old.Class#method method+its.Type#CONSTANT}.
  */
 public final class Relink extends Remapper {
 
@@ -56,19 +57,19 @@ public final class Relink extends Remapper {
 	}
 
 	private byte[] rewrite(byte[] original) {
-		ClassWriter writer = new ClassWriter(0);
+		ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
 		new ClassReader(original).accept(new ClassRemapper(writer, this) {
 
 			@Override
 			protected MethodVisitor createMethodRemapper(MethodVisitor next) {
-				return super.createMethodRemapper(callingInternals(next));
+				return super.createMethodRemapper(adaptingCalls(next));
 			}
 
 		}, 0);
 		return writer.toByteArray();
 	}
 
-	private static MethodVisitor callingInternals(MethodVisitor next) {
+	private static MethodVisitor adaptingCalls(MethodVisitor next) {
 		return new MethodVisitor(Opcodes.ASM9, next) {
 
 			@Override
@@ -77,6 +78,13 @@ public final class Relink extends Remapper {
 					super.visitMethodInsn(opcode, INTERNALS, "of", "(Ljava/lang/Object;)L" + INTERNALS + ";", false);
 					super.visitMethodInsn(Opcodes.INVOKEVIRTUAL, INTERNALS, name.replace("()", ""),
 							Type.getMethodDescriptor(Type.getReturnType(descriptor)), false);
+				}
+				else if (name.contains("+")) {
+					String[] parts = name.split("[+#]");
+					String type = binaryName(parts[1]);
+					super.visitFieldInsn(Opcodes.GETSTATIC, type, parts[2], "L" + type + ";");
+					super.visitMethodInsn(opcode, owner, parts[0], descriptor.replace(")", "L" + type + ";)"),
+							onInterface);
 				}
 				else {
 					super.visitMethodInsn(opcode, owner, name, descriptor, onInterface);
