@@ -153,7 +153,8 @@ class KeyLimitsPageIntegrationTests {
 	void keyThatHogsTheSlotsByItsPlanIsOverriddenAsAdvised() throws Exception {
 		Instant until = Instant.parse("2030-01-03T12:00:00Z");
 		this.limits.set("default", "secret", concurrency(8), AUDIT);
-		this.limits.override("default", "secret", KeyLimit.none().withRate(900, MINUTE), until, AUDIT);
+		// The form rounds the end up to a minute.
+		this.limits.override("default", "secret", KeyLimit.none().withRate(900, MINUTE), until.minusSeconds(40), AUDIT);
 		enqueue("secret", 8);
 		startWorker(8, QUEUE + "concurrency=8", QUEUE + "total-concurrency=8", QUEUE + "concurrency-per-key=4");
 		enqueue("acme", 20);
