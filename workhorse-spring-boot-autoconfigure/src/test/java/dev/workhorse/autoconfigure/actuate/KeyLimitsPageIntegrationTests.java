@@ -261,9 +261,28 @@ class KeyLimitsPageIntegrationTests {
 	}
 
 	@Test
+	void overridesOfTwoMaskedKeysAreToldApart() throws Exception {
+		UUID job = enqueue("secret a", 1);
+		this.limits.override("default", "secret a", concurrency(1), new Audit("bob", "ticket 1"));
+		this.limits.override("default", "secret b", concurrency(1), new Audit("eve", "ticket 2"));
+		assertThat(page.open("queues").awaitText("eve: ticket 2"))
+			.contains("To find the override of a masked key, choose “Slow down…” on one of its jobs.");
+		this.browser.click("Remove override…");
+		this.browser.awaitText("It returns to its plan");
+		assertThat(dialog()).contains("Overridden by eve: ticket 2").doesNotContain("secret");
+		page.inspect("remove-masked-override");
+		this.browser.click("Go back");
+
+		slowDown(job);
+		removeOverride();
+		assertThat(this.limits.find("secret a")).isEmpty();
+		assertThat(this.limits.find("secret b")).hasSize(1);
+	}
+
+	@Test
 	void longPeriodIsShownInDaysAndARemovalGoesToTheLog() throws Exception {
 		this.limits.override("default", "acme", KeyLimit.none().withRate(1000, DAY.multipliedBy(30)), AUDIT);
-		page.open("queues").awaitText("rate 1,000 per 30 days");
+		assertThat(page.open("queues").awaitText("rate 1,000 per 30 days")).doesNotContain("masked key");
 		this.browser.click("Remove override…");
 		this.browser.awaitText("Recorded in the application’s log");
 	}

@@ -5,7 +5,7 @@ import { get, post } from './api.js';
 import { ConcurrencyKey, KeyLink } from './concurrency-key.js';
 import { limitText } from './key-limit.js';
 import { Field, Filter, Next, Table, Time } from './parts.js';
-import { Act, HowToAct } from './question.js';
+import { Act, HowToAct, mayAct } from './question.js';
 import { link } from './route.js';
 
 /**
@@ -22,7 +22,7 @@ const EXCERPT = 10;
  * Names the override by its id, so that its key may be masked, and needs no job.
  * @param {{ override: KeyOverride }} props
  */
-export function RemoveOverride({ override: { id, queue, concurrencyKey, limit } }) {
+export function RemoveOverride({ override: { id, queue, concurrencyKey, limit, by, reason } }) {
   /** @param {object} audit */
   async function run(audit) {
     const { outcome } = await post(`key-limits/${queue}`, { action: 'reset', overrideId: id, ...audit });
@@ -30,7 +30,8 @@ export function RemoveOverride({ override: { id, queue, concurrencyKey, limit } 
   }
   return html`
     <${Act} label="Remove override…" title=${`Remove this override in ${queue}?`} confirm="Remove" recordedIn="the application’s log" run=${run}
-      text=${html`The key <${ConcurrencyKey} value=${concurrencyKey} /> has ${limitText(limit)}. It returns to its plan, or else to the queue’s limits.`} />`;
+      text=${html`The key <${ConcurrencyKey} value=${concurrencyKey} /> has ${limitText(limit)}. It returns to its plan, or else to the queue’s limits.`}
+      fields=${html`<p class="details">Overridden by ${by}: ${reason}</p>`} />`;
 }
 
 /** @type {{ name: string, kind?: string, cell: (override: KeyOverride) => unknown }[]} */
@@ -50,6 +51,8 @@ const OverrideTable = ({ items, capped }) => html`
     <${Table} label="Overrides of keys" columns=${COLUMNS} rows=${items.map((item) => ({ key: item.id, ...item }))}
       empty=${capped ? 'None was found.' : 'No key has an override.'} />
   </div>
+  ${mayAct && items.some(({ page }) => !page.keyVisible) && html`
+    <p class="hint">To find the override of a masked key, choose “Slow down…” on one of its jobs.</p>`}
   ${capped && html`
     <p class="hint">There are too many overrides to list them all, so those that end first are missing.
       ${' '}To see or remove one of them, choose “Slow down…” on a job of its key.</p>`}`;
