@@ -21,6 +21,11 @@ final class MetricsCheck extends Check {
 
 	private static final String PUSHGATEWAY = "management.prometheus.metrics.export.pushgateway.enabled";
 
+	/** The bean that pushes to a Pushgateway, in Spring Boot 4 and 3.5. */
+	private static final List<String> PUSH_MANAGERS = List.of(
+			"org.springframework.boot.micrometer.metrics.export.prometheus.PrometheusPushGatewayManager",
+			"org.springframework.boot.actuate.metrics.export.prometheus.PrometheusPushGatewayManager");
+
 	private static final String CONSEQUENCE = ", so no alert tells you of a dead letter or of stopped work.";
 
 	MetricsCheck() {
@@ -39,15 +44,22 @@ final class MetricsCheck extends Check {
 						.and(exposePrometheus(application)));
 		}
 		boolean onlyPrometheus = registries.stream().allMatch((name) -> name.startsWith("io.micrometer.prometheus"));
-		if (!onlyPrometheus || application.exposes("prometheus")
-				|| Boolean.parseBoolean(application.property(PUSHGATEWAY))) {
+		if (!onlyPrometheus || application.exposes("prometheus") || pushes(application)) {
 			return Finding.met("A meter registry exports the meters.");
+		}
+		if (Boolean.parseBoolean(application.property(PUSHGATEWAY))) {
+			return Finding.open("The Pushgateway is enabled, but nothing pushes to it" + CONSEQUENCE,
+					Fix.of("Add %s to your dependencies.", "io.prometheus:prometheus-metrics-exporter-pushgateway"));
 		}
 		if (!application.hasWebEndpoints()) {
 			return unknown("The only registry is Prometheus's, and this node has no web endpoints.");
 		}
 		return Finding.open("The only registry is Prometheus's, and its endpoint is not exposed" + CONSEQUENCE,
 				exposePrometheus(application));
+	}
+
+	private static boolean pushes(Application application) {
+		return PUSH_MANAGERS.stream().anyMatch((type) -> !application.beanNames(type).isEmpty());
 	}
 
 	private static Fix exposePrometheus(Application application) {

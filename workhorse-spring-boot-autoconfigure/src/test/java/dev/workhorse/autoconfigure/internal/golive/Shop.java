@@ -51,6 +51,8 @@ final class Shop {
 
 	private static final String PROMETHEUS = "io.micrometer:micrometer-registry-prometheus";
 
+	private static final String PUSHGATEWAY = "io.prometheus:prometheus-metrics-exporter-pushgateway";
+
 	private static final AtomicInteger count = new AtomicInteger();
 
 	/** The name of the role and of the database. */
@@ -180,6 +182,9 @@ final class Shop {
 			}
 			else if (fix.contains("Add " + PROMETHEUS) && snippet.equals(PROMETHEUS)) {
 				withPrometheus();
+			}
+			else if (fix.contains("Add " + PUSHGATEWAY) && snippet.equals(PUSHGATEWAY)) {
+				with((application) -> application.withClassLoader(Shop.class.getClassLoader()));
 			}
 			else if (fix.contains("application's database user, run " + snippet)) {
 				execute(signIn(this.url), snippet);
