@@ -264,12 +264,16 @@ class KeyLimitsPageIntegrationTests {
 	void overridesOfTwoMaskedKeysAreToldApart() throws Exception {
 		UUID job = enqueue("secret a", 1);
 		this.limits.override("default", "secret a", concurrency(1), new Audit("bob", "ticket 1"));
+		// The clock stands still, and the latest override comes first.
+		this.workers.pass(MINUTE);
 		this.limits.override("default", "secret b", concurrency(1), new Audit("eve", "ticket 2"));
 		assertThat(page.open("queues").awaitText("eve: ticket 2"))
 			.contains("To find the override of a masked key, choose “Slow down…” on one of its jobs.");
 		this.browser.click("Remove override…");
 		this.browser.awaitText("It returns to its plan");
 		assertThat(dialog()).contains("Overridden by eve: ticket 2").doesNotContain("secret");
+		assertThat(Instant.parse(this.browser.run("document.querySelector('dialog[open] time').dateTime").asText()))
+			.isEqualTo(this.workers.now());
 		page.inspect("remove-masked-override");
 		this.browser.click("Go back");
 
@@ -284,7 +288,7 @@ class KeyLimitsPageIntegrationTests {
 		this.limits.override("default", "acme", KeyLimit.none().withRate(1000, DAY.multipliedBy(30)), AUDIT);
 		assertThat(page.open("queues").awaitText("rate 1,000 per 30 days")).doesNotContain("masked key");
 		this.browser.click("Remove override…");
-		this.browser.awaitText("Recorded in the application’s log");
+		this.browser.awaitText("Recorded in the application’s log (without the reason)");
 	}
 
 	@Test

@@ -22,16 +22,17 @@ const EXCERPT = 10;
  * Names the override by its id, so that its key may be masked, and needs no job.
  * @param {{ override: KeyOverride }} props
  */
-export function RemoveOverride({ override: { id, queue, concurrencyKey, limit, by, reason } }) {
+export function RemoveOverride({ override: { id, queue, concurrencyKey, limit, at, by, reason } }) {
   /** @param {object} audit */
   async function run(audit) {
     const { outcome } = await post(`key-limits/${queue}`, { action: 'reset', overrideId: id, ...audit });
     return outcome === 'reset' ? `Removed the override in ${queue}.` : 'Nothing was removed: this override has ended, or another has replaced it.';
   }
   return html`
-    <${Act} label="Remove override…" title=${`Remove this override in ${queue}?`} confirm="Remove" recordedIn="the application’s log" run=${run}
+    <${Act} label="Remove override…" title=${`Remove this override in ${queue}?`} confirm="Remove" run=${run}
+      recordedIn="the application’s log (without the reason)"
       text=${html`The key <${ConcurrencyKey} value=${concurrencyKey} /> has ${limitText(limit)}. It returns to its plan, or else to the queue’s limits.`}
-      fields=${html`<p class="details">Overridden by ${by}: ${reason}</p>`} />`;
+      fields=${html`<p class="details">Overridden by ${by}: ${reason} (<${Time} at=${at} />)</p>`} />`;
 }
 
 /** @type {{ name: string, kind?: string, cell: (override: KeyOverride) => unknown }[]} */
