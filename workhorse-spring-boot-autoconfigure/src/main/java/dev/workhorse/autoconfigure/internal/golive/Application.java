@@ -1,9 +1,12 @@
 package dev.workhorse.autoconfigure.internal.golive;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.config.SingletonBeanRegistry;
 import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -44,6 +47,15 @@ record Application(ApplicationContext context) {
 			.map((found) -> List
 				.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.context, found, true, false)))
 			.orElseGet(List::of);
+	}
+
+	/**
+	 * Whether a bean exists already. A lazy one does not until something needs it.
+	 */
+	boolean hasCreated(String beanName) {
+		return Stream.iterate(this.context, Objects::nonNull, ApplicationContext::getParent)
+			.anyMatch((each) -> each.getAutowireCapableBeanFactory() instanceof SingletonBeanRegistry singletons
+					&& singletons.containsSingleton(beanName));
 	}
 
 	<T> List<T> beans(Class<T> type) {

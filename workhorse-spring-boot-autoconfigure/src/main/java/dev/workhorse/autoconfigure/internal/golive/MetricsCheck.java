@@ -44,8 +44,15 @@ final class MetricsCheck extends Check {
 						.and(exposePrometheus(application)));
 		}
 		boolean onlyPrometheus = registries.stream().allMatch((name) -> name.startsWith("io.micrometer.prometheus"));
-		if (!onlyPrometheus || application.exposes("prometheus") || pushes(application)) {
+		List<String> pushManagers = PUSH_MANAGERS.stream().map(application::beanNames).flatMap(List::stream).toList();
+		if (!onlyPrometheus || application.exposes("prometheus")
+				|| pushManagers.stream().anyMatch(application::hasCreated)) {
 			return Finding.met("A meter registry exports the meters.");
+		}
+		if (!pushManagers.isEmpty()) {
+			return Finding.open("The bean that pushes to the Pushgateway is lazy, and was never created" + CONSEQUENCE,
+					Fix.of("Declare a static @Bean method that returns %s.",
+							"LazyInitializationExcludeFilter.forBeanTypes(PrometheusPushGatewayManager.class)"));
 		}
 		if (Boolean.parseBoolean(application.property(PUSHGATEWAY))) {
 			return Finding.open("The Pushgateway is enabled, but nothing pushes to it" + CONSEQUENCE,
@@ -56,10 +63,6 @@ final class MetricsCheck extends Check {
 		}
 		return Finding.open("The only registry is Prometheus's, and its endpoint is not exposed" + CONSEQUENCE,
 				exposePrometheus(application));
-	}
-
-	private static boolean pushes(Application application) {
-		return PUSH_MANAGERS.stream().anyMatch((type) -> !application.beanNames(type).isEmpty());
 	}
 
 	private static Fix exposePrometheus(Application application) {

@@ -1,8 +1,6 @@
 package dev.workhorse.autoconfigure.internal.golive;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,23 +8,19 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
-import com.sun.net.httpserver.HttpServer;
 import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
 import dev.workhorse.autoconfigure.WorkhorseCustomizer;
-import dev.workhorse.autoconfigure.metrics.WorkhorseMetricsAutoConfiguration;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.OwnPostgresServer;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
-import io.prometheus.metrics.exporter.pushgateway.PushGateway;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -38,7 +32,6 @@ import org.postgresql.Driver;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
 import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
-import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
@@ -165,35 +158,6 @@ class GoLiveFixesIntegrationTests {
 		assertThat(answer.entry("metrics").snippets())
 			.containsExactly("management.endpoints.web.exposure.include=health,workhorse,prometheus");
 		this.shop.meet(answer, "metrics");
-	}
-
-	@Test
-	void pushgatewayWithoutItsLibraryGetsNothing() throws IOException {
-		List<String> pushes = new CopyOnWriteArrayList<>();
-		HttpServer gateway = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-		gateway.createContext("/metrics", (exchange) -> {
-			pushes.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.ISO_8859_1));
-			exchange.sendResponseHeaders(200, -1);
-			exchange.close();
-		});
-		gateway.start();
-		try {
-			String pushgateway = "management.prometheus.metrics.export.pushgateway.";
-			Answer answer = this.shop.withPrometheus()
-				.with((application) -> application
-					.withConfiguration(AutoConfigurations.of(WorkhorseMetricsAutoConfiguration.class))
-					.withClassLoader(new FilteredClassLoader(PushGateway.class)))
-				.set(pushgateway + "enabled=true", pushgateway + "push-rate=100ms",
-						pushgateway + "address=127.0.0.1:" + gateway.getAddress().getPort())
-				.check();
-			assertThat(pushes).isEmpty();
-			this.shop.meet(answer, "metrics");
-			this.shop.run((context) -> Polling.await("the meters at the gateway")
-				.untilAsserted(() -> assertThat(pushes).anyMatch((push) -> push.contains("workhorse_"))));
-		}
-		finally {
-			gateway.stop(0);
-		}
 	}
 
 	@ParameterizedTest

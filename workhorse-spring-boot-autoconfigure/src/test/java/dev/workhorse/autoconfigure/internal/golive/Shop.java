@@ -18,6 +18,7 @@ import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
 import org.postgresql.Driver;
 
+import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.endpoint.web.WebEndpointAutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -33,6 +34,7 @@ import org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterR
 import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.export.prometheus.PrometheusMetricsExportAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.export.simple.SimpleMetricsExportAutoConfiguration;
+import org.springframework.boot.micrometer.metrics.export.prometheus.PrometheusPushGatewayManager;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.context.ApplicationContext;
@@ -52,6 +54,8 @@ final class Shop {
 	private static final String PROMETHEUS = "io.micrometer:micrometer-registry-prometheus";
 
 	private static final String PUSHGATEWAY = "io.prometheus:prometheus-metrics-exporter-pushgateway";
+
+	private static final String EAGER_PUSHES = "LazyInitializationExcludeFilter.forBeanTypes(PrometheusPushGatewayManager.class)";
 
 	private static final AtomicInteger count = new AtomicInteger();
 
@@ -185,6 +189,10 @@ final class Shop {
 			}
 			else if (fix.contains("Add " + PUSHGATEWAY) && snippet.equals(PUSHGATEWAY)) {
 				with((application) -> application.withClassLoader(Shop.class.getClassLoader()));
+			}
+			else if (fix.contains("@Bean method that returns " + EAGER_PUSHES) && snippet.equals(EAGER_PUSHES)) {
+				with((application) -> application.withBean(LazyInitializationExcludeFilter.class,
+						() -> LazyInitializationExcludeFilter.forBeanTypes(PrometheusPushGatewayManager.class)));
 			}
 			else if (fix.contains("application's database user, run " + snippet)) {
 				execute(signIn(this.url), snippet);
