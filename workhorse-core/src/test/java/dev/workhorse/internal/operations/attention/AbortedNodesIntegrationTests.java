@@ -256,6 +256,9 @@ class AbortedNodesIntegrationTests extends AbstractProviderTests {
 			enqueue(3);
 			this.fleet.work();
 			this.database.awaitLockWaiters(3);
+			// Failure jobs may have been prefetched. The web node is not started, so it
+			// cannot ask the worker to store that they have begun.
+			node().heartbeat();
 			List<Attempt> attempts = node().parts().owned().all();
 			List<UUID> ids = attempts.stream().map(Attempt::jobId).toList();
 
