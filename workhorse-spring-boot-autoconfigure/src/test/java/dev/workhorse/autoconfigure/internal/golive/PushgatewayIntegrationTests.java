@@ -1,6 +1,7 @@
 package dev.workhorse.autoconfigure.internal.golive;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -42,7 +43,7 @@ class PushgatewayIntegrationTests {
 
 	@BeforeEach
 	void startGateway() throws IOException {
-		this.gateway = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+		this.gateway = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 		this.gateway.createContext("/metrics", (exchange) -> {
 			this.pushes.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.ISO_8859_1));
 			exchange.sendResponseHeaders(200, -1);
