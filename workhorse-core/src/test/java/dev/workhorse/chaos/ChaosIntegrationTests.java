@@ -93,6 +93,7 @@ class ChaosIntegrationTests {
 				callers.startSteady(CopyTraffic.class, Duration.ofMillis(400), steady, seed);
 				callers.startSteady(WhileUnfinishedTraffic.class, Duration.ofMillis(400), steady, seed);
 				callers.startSteady(PausedTraffic.class, Duration.ofMillis(400), steady, seed);
+				callers.startSteady(BusyTraffic.class, Duration.ofMillis(100), steady, seed);
 				// races need no faults, but many requests
 				Polling.await("many requests").until(() -> callers.requests().count() > REQUESTS);
 				// under an old snapshot, no request claims its job

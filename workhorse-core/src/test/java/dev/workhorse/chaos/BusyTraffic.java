@@ -1,0 +1,42 @@
+package dev.workhorse.chaos;
+
+import java.util.List;
+
+import dev.workhorse.handler.HandlerDefinition;
+
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/**
+ * The hint of a web node that enqueues a steady flow of jobs. The callers send none
+ * themselves, because their nodes are not started. The workers then claim in rotation,
+ * and the promises of all other traffic must still be kept.
+ */
+final class BusyTraffic implements Traffic {
+
+	private static final List<String> QUEUES = List.of("default", "ordered", "limited");
+
+	@Override
+	public List<HandlerDefinition> handlers(Node node) {
+		return List.of();
+	}
+
+	@Override
+	public void call(Caller caller) {
+		String queue = QUEUES.get(caller.random().nextInt(QUEUES.size()));
+		try {
+			new JdbcTemplate(caller.dataSource()).queryForList("select pg_notify('workhorse', ?)", "web:busy " + queue);
+		}
+		catch (DataAccessException ex) {
+			if (!Outages.explain(ex)) {
+				throw ex;
+			}
+		}
+	}
+
+	@Override
+	public void check(Evidence evidence) {
+		// It makes no job of its own.
+	}
+
+}
