@@ -25,6 +25,8 @@ final class DayRun implements AutoCloseable {
 
 	private final SteadyFlow flow;
 
+	private final StatementCosts statementCosts;
+
 	private final FleetLauncher launcher;
 
 	DayRun(DayCase dayCase, Arguments arguments) throws IOException, SQLException {
@@ -37,7 +39,8 @@ final class DayRun implements AutoCloseable {
 		this.database = new BenchmarkDatabase(Distance.NONE, dayCase.sharedBuffers());
 		this.store = new DayStore(this.database, dayCase.system());
 		this.flow = new SteadyFlow(dayCase.traffic().payloadBytes());
-		this.launcher = new FleetLauncher(this.database, this.flow);
+		this.statementCosts = new StatementCosts(arguments.statements());
+		this.launcher = new FleetLauncher(this.database, this.flow, this.statementCosts);
 	}
 
 	/**
@@ -55,7 +58,9 @@ final class DayRun implements AutoCloseable {
 		try (FleetNode node = startNode()) {
 			warmUp.run(this.dayCase.title(), () -> jobsPerCpuSecond(node));
 			System.out.println("Measures " + this.dayCase);
+			this.statementCosts.reset();
 			measured = sendForAnInterval(node);
+			this.statementCosts.print(this.dayCase.title(), measured.delays().size());
 		}
 		return new Result(measured, this.store.jobs(), this.store.bytes());
 	}
@@ -81,7 +86,7 @@ final class DayRun implements AutoCloseable {
 		try (FleetNode node = startNode()) {
 			this.flow.sendSingle(node::enqueueInTransaction);
 		}
-		this.store.fill(this.dayCase.traffic(), this.arguments.scale());
+		this.store.fill(this.dayCase.traffic(), (this.dayCase.filled()) ? this.arguments.scale() : 0);
 	}
 
 	private FleetNode startNode() {

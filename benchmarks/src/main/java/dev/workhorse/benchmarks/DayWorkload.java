@@ -15,6 +15,7 @@ final class DayWorkload implements Workload {
 
 	private static final List<DayCase> CASES = List.of(WORKHORSE, DayCase.of(JobSystem.DB_SCHEDULER),
 			DayCase.of(JobSystem.JOBRUNR), DayCase.of(JobSystem.DBOS),
+			DayCase.ofWorkhorse("empty", "Workhorse, empty at first", Traffic.DEFAULT).withEmptyStore(),
 			DayCase.ofWorkhorse("no-keys", "Workhorse without keys", Traffic.DEFAULT.withoutKeys()),
 			DayCase.ofWorkhorse("few-buffers", "Workhorse, `shared_buffers=64MB`", Traffic.DEFAULT)
 				.withSharedBuffers("64MB"));

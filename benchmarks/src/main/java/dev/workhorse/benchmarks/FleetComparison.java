@@ -32,6 +32,8 @@ final class FleetComparison {
 
 	private final SteadyFlow flow = new SteadyFlow();
 
+	private final StatementCosts statementCosts;
+
 	private final FleetLauncher launcher;
 
 	private final Map<Fleet, Result> results = new LinkedHashMap<>();
@@ -40,7 +42,8 @@ final class FleetComparison {
 		this.database = database;
 		this.arguments = arguments;
 		this.warmUp = new WarmUp(arguments);
-		this.launcher = new FleetLauncher(database, this.flow);
+		this.statementCosts = new StatementCosts(arguments.statements());
+		this.launcher = new FleetLauncher(database, this.flow, this.statementCosts);
 		fleets.forEach((fleet) -> this.results.put(fleet, new Result(new Costs(), new ArrayList<>())));
 	}
 
@@ -82,6 +85,7 @@ final class FleetComparison {
 				this.flow.sendAtRandom(started::enqueue, RATE, this.arguments.each().dividedBy(4));
 			}
 			Statements.reset(this.database.jdbc());
+			this.statementCosts.reset();
 			Usage before = Usage.read(this.database.jdbc());
 			Supplier<Duration> time = this.database.serverTimeFromNow();
 			List<Double> delays = this.flow.sendAtRandom(started::enqueue, RATE,
@@ -90,6 +94,7 @@ final class FleetComparison {
 			result(fleet).delays().addAll(delays);
 			Statements.read(this.database.jdbc())
 				.print(fleet + ", for each job", delays.size(), this.arguments.statements());
+			this.statementCosts.print(fleet.toString(), delays.size());
 		}
 	}
 

@@ -26,7 +26,10 @@ final class FleetLauncher {
 
 	private final Map<String, DataSource> pools = new HashMap<>();
 
-	FleetLauncher(BenchmarkDatabase database, SteadyFlow flow) {
+	private final StatementCosts costs;
+
+	FleetLauncher(BenchmarkDatabase database, SteadyFlow flow, StatementCosts costs) {
+		this.costs = costs;
 		this.database = database;
 		this.flow = flow;
 	}
@@ -65,11 +68,12 @@ final class FleetLauncher {
 	}
 
 	private DataSource pool(String node) {
-		return this.pools.computeIfAbsent(node, (name) -> this.database.pool(POOL));
+		return this.pools.computeIfAbsent(node, (name) -> this.costs.watch(this.database.pool(POOL)));
 	}
 
 	private DataSource workerPool(int number) {
-		return this.pools.computeIfAbsent("worker pool " + number, (name) -> this.database.workerPool());
+		return this.pools.computeIfAbsent("worker pool " + number,
+				(name) -> this.costs.watch(this.database.workerPool()));
 	}
 
 	/**

@@ -38,7 +38,7 @@ enum JobSystem {
 	 */
 	FleetNode startWebNode(BenchmarkDatabase database, DataSource pool) {
 		return switch (this) {
-			case WORKHORSE -> WorkhorseNode.web(pool);
+			case WORKHORSE -> WorkhorseNode.web(pool, QueueLimit.NONE);
 			case JOBRUNR -> JobRunrNode.web(database, pool);
 			case DBOS -> DbosNode.web(pool);
 			case DB_SCHEDULER -> DbSchedulerNode.web(pool);

@@ -70,6 +70,10 @@ final class ProcessorTime {
 		return () -> of(session).minus(before);
 	}
 
+	static Duration ofProcess(long pid) {
+		return ProcessHandle.of(pid).map(ProcessorTime::of).orElse(Duration.ZERO);
+	}
+
 	private static ProcessHandle session(JdbcTemplate jdbc) {
 		Long pid = jdbc.queryForObject("select pg_backend_pid()", Long.class);
 		return ProcessHandle.of(Objects.requireNonNull(pid)).orElseThrow();

@@ -53,12 +53,19 @@ record Statements(List<Kind> kinds) {
 		return this.kinds.stream().mapToLong(Kind::blocks).sum();
 	}
 
+	long claims() {
+		return ofClaims().calls();
+	}
+
 	long blocksOfClaims() {
+		return ofClaims().blocks();
+	}
+
+	private Statements ofClaims() {
 		StatementNames names = new StatementNames();
-		return this.kinds.stream()
+		return new Statements(this.kinds.stream()
 			.filter((kind) -> names.of(kind.text()).matches("claim-.*|find-ready-job.sql"))
-			.mapToLong(Kind::blocks)
-			.sum();
+			.toList());
 	}
 
 	/**

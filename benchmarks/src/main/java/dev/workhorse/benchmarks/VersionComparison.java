@@ -6,9 +6,15 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
+import dev.workhorse.benchmarks.VersionNode.Measured;
 
 /**
  * Runs the working tree and another commit in turns, each in its own JVM and database on
@@ -43,18 +49,33 @@ final class VersionComparison {
 	}
 
 	private static String compare(String name, Version other, Version own, Arguments arguments) throws IOException {
-		Figures before = new Figures();
-		Figures after = new Figures();
+		List<Measured> before = new ArrayList<>();
+		List<Measured> after = new ArrayList<>();
 		for (int round = -Math.min(WARM_UP_ROUNDS, arguments.warmUp()); round < arguments.rounds(); round++) {
 			for (Version version : (round % 2 == 0) ? List.of(other, own) : List.of(own, other)) {
-				double rate = version.measure(name);
+				Measured measured = version.measure(name);
 				if (round >= 0) {
-					((version == own) ? after : before).add(rate);
+					((version == own) ? after : before).add(measured);
 				}
 			}
 		}
-		System.out.printf("%s: %s a second before, %s now%n", name, before.spread(), after.spread());
-		return "| %s | %s |%n".formatted(name, after.against(before).ratio());
+		Figures ratesBefore = figures(before, Measured::rate);
+		Figures ratesAfter = figures(after, Measured::rate);
+		System.out.printf("%s: %s a second before, %s now%n", name, ratesBefore.spread(), ratesAfter.spread());
+		IntStream.range(0, after.get(0).details().size()).forEach((detail) -> printDetail(detail, before, after));
+		return "| %s | %s |%n".formatted(name, ratesAfter.against(ratesBefore).ratio());
+	}
+
+	private static void printDetail(int detail, List<Measured> before, List<Measured> after) {
+		ToDoubleFunction<Measured> figure = (round) -> round.details().get(detail);
+		System.out.printf(Locale.ROOT, "  %s: %.2f before, %.2f now%n", FleetCase.DETAILS.get(detail),
+				figures(before, figure).median(), figures(after, figure).median());
+	}
+
+	private static Figures figures(List<Measured> rounds, ToDoubleFunction<Measured> figure) {
+		Figures figures = new Figures();
+		rounds.stream().mapToDouble(figure).forEach(figures::add);
+		return figures;
 	}
 
 	/**
@@ -91,12 +112,12 @@ final class VersionComparison {
 				.start();
 		}
 
-		double measure(String name) throws IOException {
+		Measured measure(String name) throws IOException {
 			this.process.outputWriter(StandardCharsets.UTF_8).append(name).append('\n').flush();
 			return this.process.inputReader(StandardCharsets.UTF_8)
 				.lines()
 				.filter((line) -> line.startsWith(VersionNode.ANSWER))
-				.map((line) -> Double.valueOf(line.substring(VersionNode.ANSWER.length())))
+				.map((line) -> Measured.parse(line.substring(VersionNode.ANSWER.length())))
 				.findFirst()
 				.orElseThrow(
 						() -> new IllegalStateException("The node ended during " + name + "; see its output above"));

@@ -40,9 +40,9 @@ final class WorkhorseNode implements FleetNode {
 		this.node.start();
 	}
 
-	static FleetNode web(DataSource pool) {
+	static FleetNode web(DataSource pool, QueueLimit limit) {
 		return new WorkhorseNode(Workhorse.builder(pool).workerEnabled(false).maintenanceInterval(NO_MAINTENANCE), pool,
-				EnqueueOptions::idempotencyKey);
+				(key) -> options(key, limit));
 	}
 
 	static FleetNode worker(DataSource pool, DataSource workerPool, QueueLimit limit, SteadyFlow flow) {

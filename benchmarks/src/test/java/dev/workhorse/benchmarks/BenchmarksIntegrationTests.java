@@ -1,6 +1,7 @@
 package dev.workhorse.benchmarks;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
@@ -57,12 +58,14 @@ class BenchmarksIntegrationTests {
 
 	@Test
 	void storesHoldTheJobsOfThePast(CapturedOutput output) throws Exception {
-		Benchmarks.run(Arguments.parse("--only", "day", "--case", "workhorse,jobrunr,dbos", "--warm-up", "0", "--scale",
-				"0.001"));
+		Benchmarks.run(Arguments.parse("--only", "day", "--case", "workhorse,jobrunr,dbos,empty", "--statements", "5",
+				"--warm-up", "0", "--scale", "0.001"));
 		for (String system : List.of("Workhorse", "JobRunr", "DBOS")) {
 			assertThat(output).containsPattern("\\| " + system + "( \\| [\\d,.]+){4} \\| 4,3\\d\\d \\|");
 		}
-		assertThat(output).contains("its server started in", "their vacuum took");
+		assertThat(output).contains("its server started in", "their vacuum took")
+			.containsPattern("empty at first( \\| [\\d,.]+){4} \\| \\d{1,2} \\|")
+			.containsPattern("\\d +[1-9]\\d* +accept-job.sql");
 		Benchmarks.run(Arguments.parse("--only", "sizing", "--case", "long-ttl", "--warm-up", "0", "--scale", "0.001"));
 		assertThat(output).containsPattern("a ttl of three days \\| [\\d,]+ \\| 2,59\\d \\|");
 	}
@@ -95,6 +98,16 @@ class BenchmarksIntegrationTests {
 			assertThatNoException().isThrownBy(() -> effects.rate(10, 2, 200));
 			assertThatIllegalStateException().isThrownBy(() -> effects.rate(1, 2, 2_000_000))
 				.withMessageStartingWith("0 of 1 jobs succeeded");
+		}
+	}
+
+	@Test
+	void measuresSeparateWorkersForAComparisonOfVersions() throws Exception {
+		try (BenchmarkDatabase database = new BenchmarkDatabase(Distance.NONE);
+				FleetCase fleet = new FleetCase(database.jdbcUrl(), database.jdbc(), Duration.ofMillis(200))) {
+			VersionNode.Measured measured = fleet.measure(2, QueueLimit.ORDERED, 200);
+			assertThat(measured.details()).hasSameSizeAs(FleetCase.DETAILS).allMatch((figure) -> figure > 0);
+			assertThat(VersionNode.Measured.parse(measured.line())).isEqualTo(measured);
 		}
 	}
 
