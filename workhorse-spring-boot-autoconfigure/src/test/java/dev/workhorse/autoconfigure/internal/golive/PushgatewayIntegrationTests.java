@@ -20,7 +20,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration;
+import org.springframework.boot.micrometer.metrics.autoconfigure.export.prometheus.PrometheusMetricsExportAutoConfiguration;
+import org.springframework.boot.micrometer.metrics.export.prometheus.PrometheusPushGatewayManager;
 import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -53,8 +57,12 @@ class PushgatewayIntegrationTests {
 		this.shop.withPrometheus()
 			.with((application) -> application
 				.withConfiguration(AutoConfigurations.of(WorkhorseMetricsAutoConfiguration.class)))
-			.set(PUSHGATEWAY + "enabled=true", PUSHGATEWAY + "push-rate=100ms",
-					PUSHGATEWAY + "address=127.0.0.1:" + this.gateway.getAddress().getPort());
+			.set(gatewayProperties());
+	}
+
+	private String[] gatewayProperties() {
+		return new String[] { PUSHGATEWAY + "enabled=true", PUSHGATEWAY + "push-rate=100ms",
+				PUSHGATEWAY + "address=127.0.0.1:" + this.gateway.getAddress().getPort() };
 	}
 
 	@AfterEach
@@ -75,10 +83,29 @@ class PushgatewayIntegrationTests {
 		assertThatMetersArriveOnlyAfterTheFix();
 	}
 
+	@Test
+	void parentContextMayPush() {
+		new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(MetricsAutoConfiguration.class,
+					PrometheusMetricsExportAutoConfiguration.class))
+			.withPropertyValues(gatewayProperties())
+			.run((parent) -> {
+				this.shop.with((application) -> application.withParent(parent))
+					.run((context) -> assertThat(context.getBeanNamesForType(PrometheusPushGatewayManager.class))
+						.isEmpty());
+				assertThat(this.shop.check().status("metrics")).isEqualTo("met");
+				assertThatMetersArrive();
+			});
+	}
+
 	private void assertThatMetersArriveOnlyAfterTheFix() {
 		Answer answer = this.shop.check();
 		assertThat(this.pushes).isEmpty();
 		this.shop.meet(answer, "metrics");
+		assertThatMetersArrive();
+	}
+
+	private void assertThatMetersArrive() {
 		this.shop.run((context) -> Polling.await("the meters at the gateway")
 			.untilAsserted(() -> assertThat(this.pushes).anyMatch((push) -> push.contains("workhorse_"))));
 	}
