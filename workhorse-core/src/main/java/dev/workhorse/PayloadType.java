@@ -232,7 +232,7 @@ public final class PayloadType {
 	 * @return the key and its ttl, {@code null} if the class declares none
 	 */
 	@Nullable Idempotency idempotency(String type, Object payload) {
-		String key = this.key.readValid("key", payload);
+		String key = this.key.readValid(payload);
 		// The constructor cannot check this, because an annotated supertype may leave the
 		// key to its subclasses.
 		if (key == null && this.keyWhileUnfinished) {
@@ -291,17 +291,6 @@ public final class PayloadType {
 	public static final class Internal {
 
 		private Internal() {
-		}
-
-		/**
-		 * Read the {@link JobKey} of a payload, and check its bounds.
-		 * @param field the field of the request that the key is for
-		 * @param payload the payload
-		 * @return the key, {@code null} if the payload's class declares none
-		 * @throws InvalidRequestException if the annotation or the value is invalid
-		 */
-		public static @Nullable String key(String field, Object payload) {
-			return of(payload.getClass()).key.readValid(field, payload);
 		}
 
 		/**

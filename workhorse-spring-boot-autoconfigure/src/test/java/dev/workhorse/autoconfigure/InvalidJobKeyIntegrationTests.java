@@ -21,8 +21,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * The refusal of an invalid {@link JobKey} names the member, and keeps the field of the
- * request.
+ * The refusal of an invalid {@link JobKey} names the member in its message, and keeps the
+ * field of the request and what was found.
  */
 @NullMarked
 class InvalidJobKeyIntegrationTests {
@@ -40,17 +40,17 @@ class InvalidJobKeyIntegrationTests {
 
 	@Test
 	void blankKeyNamesItsMember() {
-		assertThatRefusalNames("key", () -> this.queue.enqueue(BLANK), "but was blank (from " + MEMBER + ")");
+		assertThatRefusalNames(() -> this.queue.enqueue(BLANK), "but was blank (from " + MEMBER + ")");
 	}
 
 	@Test
 	void longKeyNamesItsMember() {
-		assertThatRefusalNames("key", () -> this.queue.enqueue(new Payment("x".repeat(513))), "513 bytes", MEMBER);
+		assertThatRefusalNames(() -> this.queue.enqueue(new Payment("x".repeat(513))), "513 bytes", MEMBER);
 	}
 
 	@Test
 	void longKeyOfSeveralMembersNamesThemAll() {
-		assertThatRefusalNames("key", () -> this.queue.enqueue(new Refund("x".repeat(300), "y".repeat(300))),
+		assertThatRefusalNames(() -> this.queue.enqueue(new Refund("x".repeat(300), "y".repeat(300))),
 				"Refund.paymentId", "Refund.reason");
 	}
 
@@ -60,27 +60,26 @@ class InvalidJobKeyIntegrationTests {
 	}
 
 	@Test
-	void batchNamesTheRequestAndTheMember() {
-		assertThatRefusalNames("requests[0].key",
-				() -> this.queue.enqueueAll(List.of(new EnqueueRequest("payment.book", BLANK))), MEMBER);
-	}
-
-	@Test
-	void conductorNamesTheMember() {
-		assertThatRefusalNames("dedupeKey", () -> this.workhorse.conductor().invoke("payment.book", BLANK), MEMBER);
-	}
-
-	@Test
-	void eventForAListenerOfItsSupertypeNamesTheMember() {
+	void foundIsOnlyTheDefectOfTheValue() {
+		assertThatFoundIsBlank("key", () -> this.queue.enqueue(BLANK));
+		assertThatFoundIsBlank("requests[0].key",
+				() -> this.queue.enqueueAll(List.of(new EnqueueRequest("payment.book", BLANK))));
+		assertThatFoundIsBlank("dedupeKey", () -> this.workhorse.conductor().invoke("payment.book", BLANK));
 		TestJobStore.application(database)
 			.withPropertyValues("workhorse.worker.enabled=false")
 			.withBean(Ledger.class)
-			.run((context) -> assertThatRefusalNames("key", () -> context.publishEvent(BLANK), MEMBER));
+			.run((context) -> assertThatFoundIsBlank("key", () -> context.publishEvent(BLANK)));
 	}
 
-	private static void assertThatRefusalNames(String field, ThrowingCallable call, String... words) {
+	private static void assertThatFoundIsBlank(String field, ThrowingCallable call) {
 		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(call)
-			.satisfies((refusal) -> assertThat(refusal.field()).isEqualTo(field))
+			.extracting(InvalidRequestException::field, InvalidRequestException::found)
+			.containsExactly(field, "blank");
+	}
+
+	private static void assertThatRefusalNames(ThrowingCallable call, String... words) {
+		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(call)
+			.satisfies((refusal) -> assertThat(refusal.field()).isEqualTo("key"))
 			.withMessageContainingAll(words);
 	}
 

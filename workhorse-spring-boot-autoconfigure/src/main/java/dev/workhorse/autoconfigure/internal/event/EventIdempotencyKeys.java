@@ -56,7 +56,7 @@ final class EventIdempotencyKeys {
 	 * instead, because the key there expires later.
 	 */
 	EnqueueRequest initialRequest(DurableListener listener, Object event) {
-		String key = (listener.polymorphic()) ? PayloadType.Internal.key("key", event) : null;
+		String key = (listener.polymorphic()) ? PayloadType.of(event.getClass()).key(event) : null;
 		if (key != null) {
 			KeyExplanation.Holder keyOwner = this.jobs.obtain()
 				.explain(keyScopeForClass(listener, event), key)
