@@ -1,6 +1,6 @@
 /**
  * What Workhorse's own tests share: a PostgreSQL server, isolated databases, a clock that
- * moves, races, and meters for what the database was asked to do.
+ * moves, races, a browser, and meters for what the database was asked to do.
  */
 @NullMarked
 package dev.workhorse.testsupport;

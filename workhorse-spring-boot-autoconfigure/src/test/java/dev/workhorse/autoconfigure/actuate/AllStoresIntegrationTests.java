@@ -22,6 +22,7 @@ import dev.workhorse.docs.TenantStores;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.StoreStatus;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
@@ -52,7 +53,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag(Kind.EXHAUSTIVE)
 class AllStoresIntegrationTests {
 
-	private static final String BROWSER = "dev.workhorse.autoconfigure.actuate.Browser#isPresent";
+	private static final String BROWSER = "dev.workhorse.testsupport.Browser#isPresent";
 
 	@AutoClose
 	private static final TestDatabase acme = TestJobStore.migratedDatabase();

@@ -16,6 +16,7 @@ import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueuePause;
+import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
@@ -155,7 +156,7 @@ class AnonymousAccessIntegrationTests {
 
 	@Test
 	@Tag(Kind.BROWSER)
-	@EnabledIf("dev.workhorse.autoconfigure.actuate.Browser#isPresent")
+	@EnabledIf("dev.workhorse.testsupport.Browser#isPresent")
 	void pageNamesTheLastRequestOrActionAndTheCure() throws Exception {
 		start(Unsecured.class, WebApplicationType.SERVLET);
 		try (Browser browser = new Browser()) {

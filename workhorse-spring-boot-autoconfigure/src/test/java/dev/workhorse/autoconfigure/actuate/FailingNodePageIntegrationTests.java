@@ -13,6 +13,7 @@ import dev.workhorse.internal.worker.NodeParts;
 import dev.workhorse.internal.worker.lease.Heartbeat;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.Tag;

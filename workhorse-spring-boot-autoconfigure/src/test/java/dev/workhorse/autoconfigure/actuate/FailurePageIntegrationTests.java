@@ -10,6 +10,7 @@ import dev.workhorse.handler.JobFailureHandler;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

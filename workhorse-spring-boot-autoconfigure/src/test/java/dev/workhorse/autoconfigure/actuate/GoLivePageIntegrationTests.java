@@ -2,6 +2,7 @@ package dev.workhorse.autoconfigure.actuate;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

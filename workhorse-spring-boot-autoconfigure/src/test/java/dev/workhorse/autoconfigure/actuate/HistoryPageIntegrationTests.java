@@ -17,6 +17,7 @@ import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.operations.JobHistory;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.BeforeAll;

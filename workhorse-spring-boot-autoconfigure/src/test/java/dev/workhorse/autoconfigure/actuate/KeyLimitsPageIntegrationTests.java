@@ -20,6 +20,7 @@ import dev.workhorse.operations.KeyLimit;
 import dev.workhorse.operations.KeyLimits;
 import dev.workhorse.operations.KeyLimits.Entry;
 import dev.workhorse.operations.QueueLimits;
+import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;

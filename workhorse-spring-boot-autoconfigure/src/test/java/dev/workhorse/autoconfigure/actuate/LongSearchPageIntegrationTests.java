@@ -10,6 +10,7 @@ import dev.workhorse.Idempotency;
 import dev.workhorse.Queue;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.BeforeAll;

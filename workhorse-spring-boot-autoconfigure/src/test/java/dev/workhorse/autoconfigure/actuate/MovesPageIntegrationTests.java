@@ -17,6 +17,7 @@ import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobHold;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueuePart;
+import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;

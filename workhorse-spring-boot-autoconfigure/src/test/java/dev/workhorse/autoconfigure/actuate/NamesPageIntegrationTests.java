@@ -14,6 +14,7 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.PausedQueue;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJobs;
+import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
@@ -52,7 +53,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that names which no path can hold work on the page, behind Spring Security's
  * default firewall, and that access rules still apply.
  */
-@EnabledIf(value = "dev.workhorse.autoconfigure.actuate.Browser#isPresent",
+@EnabledIf(value = "dev.workhorse.testsupport.Browser#isPresent",
 		disabledReason = "There is no Chromium to look at the page with")
 @ParameterizedClass
 @ValueSource(strings = { "SERVLET", "REACTIVE" })

@@ -31,6 +31,7 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJobs;
+import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;

@@ -17,6 +17,7 @@ import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueueError;
 import dev.workhorse.operations.QueuePause;
+import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -8,6 +8,7 @@ import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
@@ -24,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The first view of somebody on call, in a busy shop. Makes the pictures of the README:
  * {@code -Dworkhorse.pictures=../docs/images} puts them there.
  */
-@EnabledIf(value = "dev.workhorse.autoconfigure.actuate.Browser#isPresent",
+@EnabledIf(value = "dev.workhorse.testsupport.Browser#isPresent",
 		disabledReason = "There is no Chromium to look at the page with")
 @Tag(Kind.BROWSER)
 class OverviewIntegrationTests {

@@ -1,6 +1,7 @@
 package dev.workhorse.autoconfigure.actuate;
 
 import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.extension.AfterAllCallback;

@@ -17,6 +17,7 @@ import dev.workhorse.handler.JobHandler;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import jakarta.validation.constraints.NotNull;

@@ -8,6 +8,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.docs.GsonConfiguration;
+import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
@@ -40,7 +41,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * An application rewrites all of its JSON, including the actuator's. The page says so,
  * and works once the application does what it advises.
  */
-@EnabledIf(value = "dev.workhorse.autoconfigure.actuate.Browser#isPresent",
+@EnabledIf(value = "dev.workhorse.testsupport.Browser#isPresent",
 		disabledReason = "There is no Chromium to look at the page with")
 @Tag(Kind.BROWSER)
 class RewrittenJsonPageIntegrationTests {

@@ -14,6 +14,7 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.PartPause;
 import dev.workhorse.operations.QueuePart;
 import dev.workhorse.operations.TimelineEntry;
+import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
@@ -49,7 +50,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The page behind Spring Security, with a content security policy that allows nothing
  * inline, at an address that is not the usual one.
  */
-@EnabledIf(value = "dev.workhorse.autoconfigure.actuate.Browser#isPresent",
+@EnabledIf(value = "dev.workhorse.testsupport.Browser#isPresent",
 		disabledReason = "There is no Chromium to look at the page with")
 @Tag(Kind.BROWSER)
 class SecuredPageIntegrationTests {

@@ -34,6 +34,7 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.TimelineEntry;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.workflow.SignalWait;

@@ -15,6 +15,7 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AfterAll;

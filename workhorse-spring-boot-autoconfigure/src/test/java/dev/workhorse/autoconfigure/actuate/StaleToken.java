@@ -1,5 +1,6 @@
 package dev.workhorse.autoconfigure.actuate;
 
+import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Polling;
 import org.jspecify.annotations.NullMarked;
 

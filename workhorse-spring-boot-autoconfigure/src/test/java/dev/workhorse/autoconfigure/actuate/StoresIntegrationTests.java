@@ -22,6 +22,7 @@ import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.QueueLimits;
 import dev.workhorse.recurring.Recurring;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
@@ -240,7 +241,7 @@ class StoresIntegrationTests {
 	}
 
 	@Test
-	@EnabledIf("dev.workhorse.autoconfigure.actuate.Browser#isPresent")
+	@EnabledIf("dev.workhorse.testsupport.Browser#isPresent")
 	@Tag(Kind.BROWSER)
 	void pageLeadsFromTheTotalsToAStoreAndBack() throws Exception {
 		Browser browser = Browser.shared();

@@ -17,6 +17,7 @@ import dev.workhorse.handler.Subscription;
 import dev.workhorse.internal.operations.attention.NextStep;
 import dev.workhorse.operations.DeclaredSubscription;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;

@@ -26,6 +26,7 @@ import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.JobStore;
 import dev.workhorse.runtime.JobStores;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TenantScope;

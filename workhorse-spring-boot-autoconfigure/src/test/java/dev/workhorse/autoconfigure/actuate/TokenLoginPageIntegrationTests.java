@@ -3,6 +3,7 @@ package dev.workhorse.autoconfigure.actuate;
 import java.util.UUID;
 
 import dev.workhorse.docs.TokenShop;
+import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AfterEach;
@@ -22,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The page of an application whose API takes only bearer tokens.
  */
-@EnabledIf(value = "dev.workhorse.autoconfigure.actuate.Browser#isPresent",
+@EnabledIf(value = "dev.workhorse.testsupport.Browser#isPresent",
 		disabledReason = "There is no Chromium to look at the page with")
 @Tag(Kind.BROWSER)
 class TokenLoginPageIntegrationTests {

@@ -19,6 +19,7 @@ import dev.workhorse.operations.TimelineEntry;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJob;
 import dev.workhorse.recurring.RecurringJobs;
+import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
@@ -43,7 +44,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The page as somebody sees it in a real browser. Without one the tests are left out.
  */
-@EnabledIf(value = "dev.workhorse.autoconfigure.actuate.Browser#isPresent",
+@EnabledIf(value = "dev.workhorse.testsupport.Browser#isPresent",
 		disabledReason = "There is no Chromium to look at the page with")
 @Tag(Kind.BROWSER)
 class WorkhorsePageIntegrationTests {

@@ -1,4 +1,4 @@
-package dev.workhorse.autoconfigure.actuate;
+package dev.workhorse.testsupport;
 
 import java.io.BufferedReader;
 import java.io.File;
@@ -24,7 +24,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.workhorse.testsupport.Polling;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.io.ClassPathResource;
@@ -35,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * One tab of a Chromium without a window, driven over its DevTools protocol.
  */
-final class Browser implements AutoCloseable {
+public final class Browser implements AutoCloseable {
 
 	/** The headless shell is Chromium without its user interface, and needs less CPU. */
 	private static final List<String> NAMES = List.of("chromium-headless-shell", "chromium", "chromium-browser",
@@ -43,7 +42,7 @@ final class Browser implements AutoCloseable {
 
 	private static final ObjectMapper json = new ObjectMapper();
 
-	private static Browser shared;
+	private static @Nullable Browser shared;
 
 	private final Path profile;
 
@@ -57,7 +56,10 @@ final class Browser implements AutoCloseable {
 
 	private final List<String> complaints = new CopyOnWriteArrayList<>();
 
-	Browser() throws Exception {
+	/**
+	 * Start a browser of its own, which the caller closes.
+	 */
+	public Browser() throws Exception {
 		this.profile = Files.createTempDirectory("browser");
 		this.process = new ProcessBuilder(executable().orElseThrow(), "--headless=new", "--no-sandbox", "--disable-gpu",
 				"--no-first-run", "--remote-debugging-port=0", "--user-data-dir=" + this.profile, "about:blank")
@@ -72,14 +74,14 @@ final class Browser implements AutoCloseable {
 	/**
 	 * Whether there is a browser. In a build that says {@code CI=true} there has to be.
 	 */
-	static boolean isPresent() {
+	public static boolean isPresent() {
 		return executable().isPresent() || Boolean.parseBoolean(System.getenv("CI"));
 	}
 
 	/**
 	 * The browser that the tests of this JVM share. Do not close it.
 	 */
-	static synchronized Browser shared() throws Exception {
+	public static synchronized Browser shared() throws Exception {
 		if (shared == null) {
 			shared = new Browser();
 			Runtime.getRuntime().addShutdownHook(new Thread(shared::close));
@@ -98,10 +100,10 @@ final class Browser implements AutoCloseable {
 
 	private URI tab() throws IOException, InterruptedException {
 		BufferedReader output = this.process.inputReader();
-		String line = output.readLine();
-		while (!line.startsWith("DevTools listening on ")) {
-			line = output.readLine();
-		}
+		String line = output.lines()
+			.filter((each) -> each.startsWith("DevTools listening on "))
+			.findFirst()
+			.orElseThrow(() -> new IllegalStateException("Chromium ended before it listened"));
 		URI list = URI
 			.create("http://" + URI.create(line.substring(line.indexOf("ws:"))).getAuthority() + "/json/list");
 		String tabs = HttpClient.newHttpClient()
@@ -110,7 +112,10 @@ final class Browser implements AutoCloseable {
 		return URI.create(json.readTree(tabs).at("/0/webSocketDebuggerUrl").asText());
 	}
 
-	JsonNode call(String method, Map<String, Object> parameters) throws Exception {
+	/**
+	 * Send a command of the DevTools protocol, and return its result.
+	 */
+	public JsonNode call(String method, Map<String, Object> parameters) throws Exception {
 		int id = this.calls.incrementAndGet();
 		CompletableFuture<JsonNode> answer = new CompletableFuture<>();
 		this.answers.put(id, answer);
@@ -119,7 +124,10 @@ final class Browser implements AutoCloseable {
 		return answer.get(Polling.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 	}
 
-	void open(String address) throws Exception {
+	/**
+	 * Go to an address, without waiting for its content.
+	 */
+	public void open(String address) throws Exception {
 		call("Page.navigate", Map.of("url", address));
 	}
 
@@ -127,7 +135,7 @@ final class Browser implements AutoCloseable {
 	 * Run a script in the page.
 	 * @return its value, that of the promise if it is one
 	 */
-	JsonNode run(String script) throws Exception {
+	public JsonNode run(String script) throws Exception {
 		JsonNode answer = call("Runtime.evaluate",
 				Map.of("expression", script, "returnByValue", true, "awaitPromise", true));
 		if (answer.has("exceptionDetails")) {
@@ -139,7 +147,7 @@ final class Browser implements AutoCloseable {
 	/**
 	 * Wait until the text of the page contains something.
 	 */
-	String awaitText(String text) {
+	public String awaitText(String text) {
 		// The page shows clocks, so its text always seems to make progress.
 		return Polling.await("the page to say '" + text + "'")
 			.atMost(Polling.TIMEOUT.multipliedBy(2))
@@ -148,7 +156,10 @@ final class Browser implements AutoCloseable {
 			.until(this::text, (shown) -> shown.contains(text));
 	}
 
-	String text() {
+	/**
+	 * Return the visible text of the page.
+	 */
+	public String text() {
 		try {
 			return run("document.body ? document.body.innerText : ''").asText();
 		}
@@ -163,7 +174,7 @@ final class Browser implements AutoCloseable {
 	 * the others. A link to a job needs its whole short id, which may begin with any
 	 * number.
 	 */
-	void click(String text) throws Exception {
+	public void click(String text) throws Exception {
 		Polling.await("a button '" + text + "'").until(() -> {
 			try {
 				return run(
@@ -185,14 +196,20 @@ final class Browser implements AutoCloseable {
 		}, (clicked) -> clicked);
 	}
 
-	void press(String key, int code) throws Exception {
+	/**
+	 * Press and release a key.
+	 */
+	public void press(String key, int code) throws Exception {
 		for (String type : List.of("keyDown", "keyUp")) {
 			call("Input.dispatchKeyEvent", Map.of("type", type, "key", key, "windowsVirtualKeyCode", code, "text",
 					(key.equals("Enter") && type.equals("keyDown")) ? "\r" : ""));
 		}
 	}
 
-	void type(String field, String text) throws Exception {
+	/**
+	 * Replace the text of the field with the given name.
+	 */
+	public void type(String field, String text) throws Exception {
 		run("document.querySelector('[name=\"%s\"]').focus()".formatted(field));
 		run("document.activeElement.select?.()");
 		call("Input.insertText", Map.of("text", text));
@@ -201,7 +218,7 @@ final class Browser implements AutoCloseable {
 	/**
 	 * Replace the text of the visible field whose label begins with the given text.
 	 */
-	void fill(String label, String text) throws Exception {
+	public void fill(String label, String text) throws Exception {
 		focus(label);
 		run("document.activeElement.select()");
 		call("Input.insertText", Map.of("text", text));
@@ -211,7 +228,7 @@ final class Browser implements AutoCloseable {
 	 * Choose an option, by its text, in the visible list whose label begins with the
 	 * given text.
 	 */
-	void choose(String label, String option) throws Exception {
+	public void choose(String label, String option) throws Exception {
 		focus(label);
 		run("""
 				[...document.activeElement.options].find(({ text }) => text === %s).selected = true;
@@ -219,7 +236,10 @@ final class Browser implements AutoCloseable {
 			.formatted(json.writeValueAsString(option)));
 	}
 
-	void focus(String label) throws Exception {
+	/**
+	 * Focus the visible field whose label begins with the given text.
+	 */
+	public void focus(String label) throws Exception {
 		String script = """
 				[...(document.querySelector('dialog[open]') ?? document).querySelectorAll('label')]
 				  .filter((label) => label.checkVisibility() && label.innerText.trim().startsWith(%s))
@@ -231,7 +251,7 @@ final class Browser implements AutoCloseable {
 	/**
 	 * Give the open dialog a reason, and click its button.
 	 */
-	void confirm(String button, String reason) throws Exception {
+	public void confirm(String button, String reason) throws Exception {
 		fill("Reason", reason);
 		click(button);
 	}
@@ -240,7 +260,7 @@ final class Browser implements AutoCloseable {
 	 * Wait until an action has ended.
 	 * @return the message about it
 	 */
-	String awaitMessage() {
+	public String awaitMessage() {
 		return Polling.await("the action's result")
 			.until(() -> run("document.querySelector('.message').textContent").asText(),
 					(message) -> !message.isEmpty() && !message.startsWith("Working"));
@@ -249,7 +269,7 @@ final class Browser implements AutoCloseable {
 	/**
 	 * Forget the session's cookie, as if the session had expired.
 	 */
-	void endSession() throws Exception {
+	public void endSession() throws Exception {
 		call("Network.clearBrowserCookies", Map.of());
 	}
 
@@ -257,14 +277,15 @@ final class Browser implements AutoCloseable {
 	 * Keep the page from hearing that a dialog has closed, as if the next frame never
 	 * came.
 	 */
-	void withholdCloseEvents() throws Exception {
+	public void withholdCloseEvents() throws Exception {
 		run("addEventListener('close', (event) => event.stopPropagation(), { capture: true })");
 	}
 
 	/**
-	 * Assert that axe-core finds nothing in the page as it is now.
+	 * Assert that axe-core finds nothing in the page as it is now. The test's module must
+	 * have {@code axe.min.js} on its class path.
 	 */
-	void assertAccessible() throws Exception {
+	public void assertAccessible() throws Exception {
 		if (!run("'axe' in window").asBoolean()) {
 			run(new ClassPathResource("axe.min.js").getContentAsString(StandardCharsets.UTF_8) + ";0");
 		}
@@ -275,7 +296,10 @@ final class Browser implements AutoCloseable {
 			.isEmpty();
 	}
 
-	void look(int width, int height, boolean dark) throws Exception {
+	/**
+	 * Set the size of the window, and its colour scheme.
+	 */
+	public void look(int width, int height, boolean dark) throws Exception {
 		call("Emulation.setDeviceMetricsOverride",
 				Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", width < 500));
 		call("Emulation.setEmulatedMedia", Map.of("features",
@@ -286,13 +310,16 @@ final class Browser implements AutoCloseable {
 	 * Save a picture in {@code target/screenshots}, if {@code -Dworkhorse.screenshots}
 	 * asks for it. Rendering one takes longer than most checks.
 	 */
-	void screenshot(String name) throws Exception {
+	public void screenshot(String name) throws Exception {
 		if (Boolean.getBoolean("workhorse.screenshots")) {
 			picture(Files.createDirectories(Path.of("target", "screenshots")).resolve(name + ".png"));
 		}
 	}
 
-	void picture(Path file) throws Exception {
+	/**
+	 * Save a picture of the window as a PNG file.
+	 */
+	public void picture(Path file) throws Exception {
 		Files.write(file, Base64.getDecoder().decode(call("Page.captureScreenshot", Map.of()).path("data").asText()));
 	}
 
@@ -300,7 +327,7 @@ final class Browser implements AutoCloseable {
 	 * Errors in scripts, refused requests and violations of the content security policy
 	 * since the last time.
 	 */
-	List<String> takeComplaints() {
+	public List<String> takeComplaints() {
 		List<String> taken = List.copyOf(this.complaints);
 		this.complaints.clear();
 		return taken;
