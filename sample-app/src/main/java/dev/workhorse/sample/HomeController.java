@@ -49,12 +49,14 @@ final class HomeController {
 
 			Stage work for an operator, or open {url} in a browser for a guide:
 
-			  curl -X POST {url}/try/outage     an outage that heals
-			  curl -X POST {url}/try/approval   a refund to approve
-			  curl -X POST {url}/try/workflow   a failed workflow to finish
-			  curl -X POST {url}/try/pause      a harmful job type to pause
+			  curl -X POST {url}/try/outage      an outage that heals
+			  curl -X POST {url}/try/approval    a refund to approve
+			  curl -X POST {url}/try/workflow    a failed workflow to finish
+			  curl -X POST {url}/try/pause       a harmful job type to pause
+			  curl -X POST {url}/try/slow-down   a customer to slow down
+			  curl -X POST {url}/try/move        jobs to move out of a misspelt queue
 
-			Open {url}/actuator/workhorse in a browser to see the jobs.
+			Open {url}/actuator/workhorse in a browser to see the jobs, and its Nodes for the go-live check.
 			""";
 
 	@GetMapping(path = "/", produces = MediaType.TEXT_HTML_VALUE)

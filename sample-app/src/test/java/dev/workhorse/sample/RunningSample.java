@@ -48,10 +48,13 @@ public final class RunningSample implements AutoCloseable {
 
 	/**
 	 * Stops the application and starts it again on the same database.
+	 * @param properties further properties for this start
 	 */
-	public void restart() {
+	public void restart(String... properties) {
 		this.context.close();
-		this.context = SpringApplication.run(SampleApplication.class, this.args);
+		Stream<String> further = Stream.of(properties).map((property) -> "--" + property);
+		this.context = SpringApplication.run(SampleApplication.class,
+				Stream.concat(Stream.of(this.args), further).toArray(String[]::new));
 	}
 
 	static TestDatabase emptyDatabase() {
@@ -94,7 +97,11 @@ public final class RunningSample implements AutoCloseable {
 		return this.context.getBean(JdbcClient.class).sql(sql).params(params).query(Long.class).single();
 	}
 
-	private String url() {
+	public <T> T bean(Class<T> type) {
+		return this.context.getBean(type);
+	}
+
+	public String url() {
 		return "http://localhost:" + this.context.getEnvironment().getRequiredProperty("local.server.port");
 	}
 

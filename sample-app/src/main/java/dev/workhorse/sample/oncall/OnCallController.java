@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 
+import dev.workhorse.operations.Audit;
+
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -38,13 +40,16 @@ final class OnCallController {
 
 	private final Reminders reminders;
 
+	private final Exports exports;
+
 	OnCallController(StagedFaults faults, Newsletters newsletters, Refunds refunds, Shipments shipments,
-			Reminders reminders) {
+			Reminders reminders, Exports exports) {
 		this.faults = faults;
 		this.newsletters = newsletters;
 		this.refunds = refunds;
 		this.shipments = shipments;
 		this.reminders = reminders;
+		this.exports = exports;
 	}
 
 	@PostMapping("/try/outage")
@@ -75,6 +80,22 @@ final class OnCallController {
 			this.reminders.sendTo(Customer.named(READERS.get(i)), REMINDER_INTERVAL.multipliedBy(i + 1L));
 		}
 		return show("Pause the reminders, and resume them", "/jobs?type=reminder.send");
+	}
+
+	@PostMapping("/try/slow-down")
+	ResponseEntity<String> slowDown() {
+		this.faults.announceExports();
+		Customer margaret = Customer.named("margaret");
+		this.exports.upgrade(margaret, new Audit("shop", "She has bought the pro plan"));
+		List<UUID> hers = this.exports.start(margaret, 600);
+		this.exports.start(Customer.named("ken"), 100);
+		return show("Slow Margaret down, and let this export go first", "/job/" + hers.get(hers.size() - 1));
+	}
+
+	@PostMapping("/try/move")
+	ResponseEntity<String> move() {
+		this.faults.misspellMailQueue(READERS.stream().map(Customer::named).toList());
+		return show("Move the newsletters to the queue 'mail'", "/jobs?queue=mial");
 	}
 
 	private static String newOrderId() {

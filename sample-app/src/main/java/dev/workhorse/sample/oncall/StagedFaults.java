@@ -1,7 +1,10 @@
 package dev.workhorse.sample.oncall;
 
 import java.time.Duration;
+import java.util.List;
 
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.Queue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -9,8 +12,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Makes the mail provider and the label printer fail on request. A real application has
- * no such class. The faults are in the database, so that all nodes see them.
+ * Makes the mail provider and the label printer fail on request, and misspells a queue. A
+ * real application has no such class. The faults are in the database, so that all nodes
+ * see them.
  */
 @Component
 class StagedFaults {
@@ -19,8 +23,11 @@ class StagedFaults {
 
 	private final JdbcClient jdbc;
 
-	StagedFaults(JdbcClient jdbc) {
+	private final Queue queue;
+
+	StagedFaults(JdbcClient jdbc, Queue queue) {
 		this.jdbc = jdbc;
+		this.queue = queue;
 	}
 
 	void takeMailProviderDown(Duration outage) {
@@ -47,6 +54,18 @@ class StagedFaults {
 	void callPrinter(String parcel) {
 		if (this.jdbc.sql("delete from staged_jams where parcel = ?").param(parcel).update() > 0) {
 			throw new StagedFailure("The printer jammed. The paper is free now, so run this job again");
+		}
+	}
+
+	void announceExports() {
+		logger.info("Staged: two customers export their invoices. Expect a warning that their queue is late.");
+	}
+
+	void misspellMailQueue(List<Customer> readers) {
+		logger.info("Staged: newsletters go into the queue 'mial'. Expect a warning that no node handles them.");
+		for (Customer reader : readers) {
+			this.queue.enqueue(new Newsletters.Newsletter(reader.id(), reader.email()),
+					EnqueueOptions.defaults().tags(reader.tag()).queue("mial"));
 		}
 	}
 

@@ -1,7 +1,7 @@
 /**
- * Work for an operator: an outage that heals, a refund to approve, and a shipment that is
- * stuck. Each job has its customer as concurrency key, so that you can find and erase her
- * data.
+ * Work for an operator: an outage that heals, a refund to approve, a shipment that is
+ * stuck, and jobs to pause, slow down or move. Each job has its customer as concurrency
+ * key, so that you can find and erase her data.
  */
 @NullMarked
 package dev.workhorse.sample.oncall;

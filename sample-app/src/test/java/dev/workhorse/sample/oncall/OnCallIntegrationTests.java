@@ -69,10 +69,11 @@ class OnCallIntegrationTests {
 			.hasContentTypeCompatibleWith(MediaType.TEXT_HTML)
 			.bodyText()
 			.contains("action=\"try/outage\"", "action=\"try/approval\"", "action=\"try/workflow\"",
-					"action=\"try/pause\"");
+					"action=\"try/pause\"", "action=\"try/slow-down\"", "action=\"try/move\"");
 		assertThat(this.shop.get().uri("/").accept(MediaType.ALL)).hasContentTypeCompatibleWith(MediaType.TEXT_PLAIN)
 			.bodyText()
-			.contains("curl -X POST http://localhost/try/outage");
+			.contains("curl -X POST http://localhost/try/outage", "curl -X POST http://localhost/try/slow-down",
+					"curl -X POST http://localhost/try/move");
 	}
 
 	@Test
