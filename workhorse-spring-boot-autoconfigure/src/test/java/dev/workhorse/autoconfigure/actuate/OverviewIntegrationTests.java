@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,6 +39,10 @@ class OverviewIntegrationTests {
 	@Test
 	void overviewSaysWhatNeedsSomebodyAndHowTheHourWent() throws Exception {
 		try (ConfigurableApplicationContext shop = BusyShop.start(database); Browser browser = new Browser()) {
+			// Without a known run, its handlers would count as hanging after 30 seconds.
+			shop.getBean(JdbcTemplate.class).update("""
+					insert into workhorse.longest_run (type, run_ms, noted_at)
+					values ('search.index', 3600000, workhorse.clock())""");
 			BusyShop.fill(shop);
 			Files.createDirectories(PICTURES);
 			browser.call("Emulation.setScrollbarsHidden", Map.of("hidden", true));
