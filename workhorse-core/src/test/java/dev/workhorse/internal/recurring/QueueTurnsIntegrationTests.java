@@ -40,6 +40,9 @@ class QueueTurnsIntegrationTests {
 
 		assertThat(node.round()).isZero();
 		assertThat(jobsOf("flood")).isEqualTo(1_999);
+
+		node.round();
+		assertThat(jobsOf("flood")).as("no round is spent on queues with nothing due").isEqualTo(2_000);
 	}
 
 	private static long jobsOf(String queue) {
