@@ -31,8 +31,14 @@ final class BusyQueue {
 	/** A claim that began less than this before the node's time stands in for it. */
 	private static final long MIN_GAP_NANOS = Duration.ofMillis(4).toNanos();
 
+	/**
+	 * How many empty claims cause no pause. They last as long as the queue counts as busy
+	 * after its flow has stopped, so that the next job does not wait.
+	 */
+	private static final int FREE_EMPTY_CLAIMS = 20;
+
 	/** Bounds the pause after empty claims to about 100 ms. */
-	private static final int MAX_EMPTY_CLAIMS = 7;
+	private static final int MAX_EMPTY_CLAIMS = FREE_EMPTY_CLAIMS + 6;
 
 	private final FlowDetector hints = new FlowDetector();
 
@@ -46,7 +52,10 @@ final class BusyQueue {
 
 	private long lastClaimAt = NodeClock.nanos();
 
-	/** Grows with each claim that finds no job, and is halved by any other. */
+	/** Whether an empty result of the current claim says that the jobs are for others. */
+	private boolean expectsJobs;
+
+	/** How many more claims have found no job than have found one. */
 	private int emptyClaims;
 
 	/**
@@ -61,9 +70,6 @@ final class BusyQueue {
 	}
 
 	void onBusyHint() {
-		if (!isBusy()) {
-			this.emptyClaims = 0;
-		}
 		this.busyUntil = NodeClock.nanos() + BUSY_NANOS;
 	}
 
@@ -81,20 +87,29 @@ final class BusyQueue {
 	}
 
 	void beginClaim() {
-		this.lastClaimAt = NodeClock.nanos();
+		long now = NodeClock.nanos();
+		// A claim soon after another, as when a job of a limited queue ends, is often
+		// empty.
+		this.expectsJobs = isBusy() && now - this.lastClaimAt >= ClaimRotation.STEP_NANOS - MIN_GAP_NANOS;
+		this.lastClaimAt = now;
 	}
 
 	void endClaim(int jobs, int freeSlots) {
-		this.emptyClaims = (jobs > 0) ? this.emptyClaims / 2 : Math.min(this.emptyClaims + 1, MAX_EMPTY_CLAIMS);
+		if (jobs > 0) {
+			this.emptyClaims = Math.max(this.emptyClaims - 1, 0);
+		}
+		else if (this.expectsJobs) {
+			this.emptyClaims = Math.min(this.emptyClaims + 1, MAX_EMPTY_CLAIMS);
+		}
 		if (jobs == freeSlots) {
 			this.crowdedUntil = NodeClock.nanos() + CROWDED_NANOS;
 		}
 	}
 
 	Duration untilNextClaim() {
-		// One empty claim is chance. More suggest that the jobs are of other types, or
-		// held by a limit, so each adds a step to the pause.
-		long gap = MIN_GAP_NANOS + Math.max(0, this.emptyClaims - 1) * ClaimRotation.STEP_NANOS;
+		// Many empty claims suggest that the jobs are of other types, or held by a limit,
+		// so each further one adds a step to the pause.
+		long gap = MIN_GAP_NANOS + Math.max(0, this.emptyClaims - FREE_EMPTY_CLAIMS) * ClaimRotation.STEP_NANOS;
 		long now = NodeClock.nanos();
 		long earliest = now + Math.max(0, this.lastClaimAt + gap - now);
 		ClaimRotation times = (isAhead(this.crowdedUntil)) ? this.rotation.atEveryStep() : this.rotation;

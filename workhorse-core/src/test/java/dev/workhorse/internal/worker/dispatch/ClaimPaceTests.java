@@ -10,6 +10,8 @@ import dev.workhorse.internal.worker.claim.ClaimRotation;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -65,17 +67,26 @@ class ClaimPaceTests {
 	}
 
 	@Test
-	void eachEmptyClaimAfterTheFirstAddsAStepToThePauseUpToAHundredMilliseconds() {
+	void emptyClaimsCauseNoPauseForAThirdOfASecondAndThenOneOfUpToAHundredMilliseconds() {
 		takePlace(0, 1);
-		assertThat(Stream.generate(() -> gapBeforeClaim(0)).limit(10)).containsExactly(15L, 15L, 30L, 45L, 60L, 75L,
-				90L, 105L, 105L, 105L);
-		assertThat(Stream.generate(() -> gapBeforeClaim(1)).limit(3)).containsExactly(105L, 45L, 15L);
+		assertThat(Stream.generate(() -> gapBeforeClaim(0)).limit(21)).containsOnly(15L);
+		assertThat(Stream.generate(() -> gapBeforeClaim(0)).limit(8)).containsExactly(30L, 45L, 60L, 75L, 90L, 105L,
+				105L, 105L);
+		assertThat(Stream.generate(() -> gapBeforeClaim(1)).limit(8)).containsExactly(105L, 90L, 75L, 60L, 45L, 30L,
+				15L, 15L);
 	}
 
-	@Test
-	void emptyClaimsFromBeforeTheQueueWasBusyDoNotCount() {
+	@ParameterizedTest
+	@CsvSource({ "false, 15", "true, 5" })
+	void emptyClaimsCountOnlyInABusyQueueAndAboutAStepApart(boolean busy, int millisApart) {
 		takePlace(0, 1);
-		List.of(0, 0, 0, 0).forEach(this::claim);
+		for (int i = 0; i < 30; i++) {
+			NodeClock.advance(Duration.ofMillis(millisApart));
+			if (busy) {
+				this.pace.onBusyHint();
+			}
+			claim(0);
+		}
 		assertThat(gapBeforeClaim(1)).isEqualTo(15);
 	}
 
@@ -86,7 +97,7 @@ class ClaimPaceTests {
 			this.pace.onHint();
 			gapBeforeClaim(0);
 		}
-		NodeClock.advance(Duration.ofMillis(30));
+		NodeClock.advance(Duration.ofMillis(130));
 		this.pace.onHint();
 		claim(0);
 		this.pace.onHint();
