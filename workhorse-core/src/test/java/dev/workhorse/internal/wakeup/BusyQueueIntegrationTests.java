@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
@@ -42,6 +43,9 @@ class BusyQueueIntegrationTests {
 	private static final int JOBS = 60;
 
 	private static final int KEYS = 5;
+
+	/** On Citus, the statement calls a function that is named after its file. */
+	private static final Pattern READ_OF_ROTATION = Pattern.compile("count\\(\\*\\) as others|find_rotation");
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.create();
@@ -168,7 +172,7 @@ class BusyQueueIntegrationTests {
 							EnqueueOptions.defaults().queue(this.queue).concurrencyKey("key-" + this.sent % KEYS));
 			}
 			Polling.await("the rotation")
-				.until(() -> this.counter.sql().stream().anyMatch((sql) -> sql.contains("count(*) as others")));
+				.until(() -> this.counter.sql().stream().anyMatch(READ_OF_ROTATION.asPredicate()));
 			return null;
 		});
 	}

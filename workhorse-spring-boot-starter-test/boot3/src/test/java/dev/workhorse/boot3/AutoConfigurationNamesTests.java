@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -15,6 +16,7 @@ import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.core.type.classreading.SimpleMetadataReaderFactory;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,6 +46,15 @@ class AutoConfigurationNamesTests {
 		for (Resource file : imports) {
 			assertThat(missing(line, namesInImports(file))).as(file.getFilename()).isEmpty();
 		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void goLiveCheckKnowsTheBeanThatPushesMeters(BootLine line) throws ClassNotFoundException {
+		Class<?> check = Class.forName("dev.workhorse.autoconfigure.internal.golive.MetricsCheck");
+		assertThat(ReflectionTestUtils.getField(check, "PUSH_MANAGERS"))
+			.asInstanceOf(InstanceOfAssertFactories.list(String.class))
+			.anyMatch(line::has);
 	}
 
 	private static List<String> missing(BootLine line, List<String> names) {

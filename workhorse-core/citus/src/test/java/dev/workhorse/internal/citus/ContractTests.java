@@ -49,6 +49,8 @@ import org.junit.platform.suite.api.Suite;
 		name = "issuesOfTheApiStayLive")
 @SelectMethod(typeName = "dev.workhorse.internal.worker.poll.DueBacklogIntegrationTests",
 		name = "backlogsHaveStalledOnlyWhileNoNodeMakesThemReady")
+@SelectMethod(typeName = "dev.workhorse.internal.wakeup.BusyQueueIntegrationTests",
+		name = "alikeWorkersClaimInRotationAndRunEachJobOnce")
 class ContractTests {
 
 }
