@@ -122,8 +122,9 @@ final class DueFlood {
 					.formatted(Figures.number(jobs)));
 		this.delays.forEach((wait, seconds) -> table
 			.append("| %s | %s |\n".formatted(wait.name().toLowerCase(Locale.ROOT), seconds.spread(Figures::precise))));
-		return table + "\nProbes in each row: %d. After the last, %s of the due jobs were not yet ready.\n"
-			.formatted(this.rounds, Figures.number((double) this.store.number(NOT_READY, jobs)));
+		return table
+				+ "\nEach row measures %d jobs. When the last had started, %s jobs of the flood were still to be made ready.\n"
+					.formatted(this.rounds, Figures.number((double) this.store.number(NOT_READY, jobs)));
 	}
 
 }
