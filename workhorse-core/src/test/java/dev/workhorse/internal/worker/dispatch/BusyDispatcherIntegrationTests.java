@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What a {@link QueueDispatcher} does while its queue is busy.
+ * Tests a {@link QueueDispatcher} while its queue is busy.
  */
 class BusyDispatcherIntegrationTests extends AbstractDispatcherTests {
 
