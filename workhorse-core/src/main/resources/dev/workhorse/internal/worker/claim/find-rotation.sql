@@ -1,6 +1,6 @@
 -- Counts the other live nodes that can start the same jobs of a queue as this node, and those of them that have a lower
--- id. While the queue is busy, these nodes claim in rotation. They may differ in their number of slots. Before its first
--- heartbeat, a node has no such peers.
+-- id. While the queue is busy, these nodes claim in rotation. They may differ in their number of slots. Before its
+-- first heartbeat, a node has no such peers.
 -- Locks: none.
 -- Index: worker_pk; it scans worker, which has a row for each node.
 select count(*) as others, count(*) filter (where peer.id < own.id) as earlier, workhorse.clock() as at
