@@ -5,10 +5,9 @@
 -- Index: worker_pk; it scans worker, which has a row for each node.
 select count(*) as others, count(*) filter (where peer.id < own.id) as earlier, workhorse.clock() as at
 from workhorse.worker as own
-join workhorse.worker as peer on peer.id <> own.id
+join workhorse.worker as peer on
+  \ir peer-serves-queue.part.sql
 where own.id = :worker
-  and peer.alive_until > (select workhorse.clock())
-  and cast(:queue as text) = any (peer.queues)
   and peer.types <@ own.types
   and peer.types @> own.types
   and (peer.queue_limits -> cast(:queue as text)) - 'concurrency'

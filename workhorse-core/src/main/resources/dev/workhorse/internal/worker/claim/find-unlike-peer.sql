@@ -8,9 +8,8 @@ select exists (
   select
   from workhorse.worker as peer
   left join (select * from workhorse.worker where worker.id = :worker) as own on true
-  where peer.id <> :worker
-    and peer.alive_until > (select workhorse.clock())
-    and cast(:queue as text) = any (peer.queues)
+  where
+    \ir peer-serves-queue.part.sql
     and (
       peer.types <@ own.types
         and (peer.queue_limits -> cast(:queue as text)) - 'concurrency'
