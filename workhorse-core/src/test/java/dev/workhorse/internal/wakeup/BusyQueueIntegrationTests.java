@@ -135,6 +135,51 @@ class BusyQueueIntegrationTests {
 		}
 	}
 
+	@Test
+	@Tag(Kind.PROCESS)
+	void workerThatWasFrozenStillHearsOfNewJobs() throws InterruptedException {
+		try (ChildJvm worker = startProcess()) {
+			worker.awaitLine("listening");
+			Workhorse web = startWebNode(database.dataSource());
+			for (int job = 0; job < 3; job++) {
+				worker.pause();
+				web.queue().enqueue("work", job, EnqueueOptions.defaults().queue(this.queue));
+				// Longer than threads may wait for the listener's connection.
+				Thread.sleep(1500);
+				worker.resume();
+				worker.awaitLine("ran " + job);
+			}
+			web.queue().enqueue("work", 3, EnqueueOptions.defaults().queue(this.queue));
+			worker.awaitLine("ran 3");
+			assertThat(worker.lines()).noneMatch((line) -> line.contains("instead of listening"));
+		}
+	}
+
+	/**
+	 * The changelog advises upgrading workers first. A web node of 0.11.0 never calls a
+	 * queue busy, and sends this message however many jobs it enqueues.
+	 */
+	@Test
+	void workersClaimInRotationBehindAnOlderWebNode() {
+		startWorker("work", UnaryOperator.identity());
+		startWorker("work", UnaryOperator.identity());
+		Workhorse unstarted = Workhorse.builder(database.dataSource()).workerEnabled(false).build();
+		// A worker that lags takes several messages for one, so the flow has no fixed
+		// length.
+		FrozenClock.during(() -> {
+			Polling.await("the rotation").until(() -> {
+				for (int end = this.sent + JOBS; this.sent < end; this.sent++) {
+					NodeClock.advance(Duration.ofMillis(20));
+					unstarted.queue().enqueue("work", this.sent, EnqueueOptions.defaults().queue(this.queue));
+					database.jdbc().queryForList("select pg_notify('workhorse', ?)", "old+0:ready " + this.queue);
+				}
+				return wasRotationRead();
+			});
+			return null;
+		});
+		awaitAllJobs();
+	}
+
 	private ChildJvm startProcess() {
 		TestDatabase target = database.database();
 		return ChildJvm.of(HintedWorker.class)
@@ -171,10 +216,13 @@ class BusyQueueIntegrationTests {
 					.enqueue(types[this.sent % types.length], this.sent,
 							EnqueueOptions.defaults().queue(this.queue).concurrencyKey("key-" + this.sent % KEYS));
 			}
-			Polling.await("the rotation")
-				.until(() -> this.counter.sql().stream().anyMatch(READ_OF_ROTATION.asPredicate()));
+			Polling.await("the rotation").until(this::wasRotationRead);
 			return null;
 		});
+	}
+
+	private boolean wasRotationRead() {
+		return this.counter.sql().stream().anyMatch(READ_OF_ROTATION.asPredicate());
 	}
 
 	private void awaitAllJobs() {
