@@ -48,6 +48,7 @@ final class WorkflowRoutes {
 		assertThat(get("history").at("/total/errors")).isNotEmpty();
 		assertThat(get("search-suggestions").at("/types/items")).isNotEmpty();
 		assertThat(get("issues").path("items")).isNotEmpty();
+		assertThat(get("go-live").findValues("snippets")).isNotEmpty();
 		overrideLimits();
 		act("lingering-handlers/{lingering}", "release", "released");
 	}
@@ -83,6 +84,20 @@ final class WorkflowRoutes {
 		startAndCopyJob();
 		pauseAndResumeParts();
 		overrideLimitsOfKeys();
+		moveJobs();
+	}
+
+	private void moveJobs() {
+		String path = ENDPOINT + "jobs/{keyed}";
+		assertThat(this.responses.act(path, "change-priority", Map.of("priority", 70)).path("outcome").asString())
+			.isEqualTo("priority-changed");
+		for (String outcome : List.of("moved", "unchanged")) {
+			assertThat(this.responses.act(path, "move", Map.of("toQueue", "other")).path("outcome").asString())
+				.isEqualTo(outcome);
+		}
+		prepare(Map.of("action", "change-priority", "queue", "other", "priority", "80"));
+		prepare(Map.of("action", "move", "queue", "other", "toQueue", "default"));
+		assertThat(this.responses.act(ENDPOINT + "bulk-actions/{bulk}", "proceed").path("applied").asInt()).isOne();
 	}
 
 	private void overrideLimitsOfKeys() {
