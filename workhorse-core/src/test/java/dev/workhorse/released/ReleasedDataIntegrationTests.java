@@ -132,14 +132,15 @@ class ReleasedDataIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "VERSION_5", "VERSION_6", "VERSION_7", "VERSION_8", "RELEASE_10", "RELEASE_11" })
+	@EnumSource(names = { "VERSION_5", "VERSION_6", "VERSION_7", "VERSION_8", "RELEASE_10", "RELEASE_11", "VERSION_9" })
 	void jobsOfTheReleaseHangByWhatItHasStored(ReleasedDump dump) throws Exception {
 		upgrade(dump);
 		new Version5Checks(this.node, this.jdbc, this::answer).assertJobsHangByTheStoredRunTimeAndTimeout(this.clock);
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "VERSION_8", "VERSION_8_WITH_PEPPER", "RELEASE_10", "RELEASE_10_WITH_PEPPER", "RELEASE_11" })
+	@EnumSource(names = { "VERSION_8", "VERSION_8_WITH_PEPPER", "RELEASE_10", "RELEASE_10_WITH_PEPPER", "RELEASE_11",
+			"VERSION_9" })
 	void keysAnswerAfterTheApplicationHasDroppedItsDefaultConcurrencyKeys(ReleasedDump dump) throws Exception {
 		upgrade(dump);
 		Workhorse withoutResolver = dump.builder(this.database.dataSource()).build();
@@ -147,19 +148,38 @@ class ReleasedDataIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "VERSION_8", "VERSION_8_WITH_PEPPER", "RELEASE_10", "RELEASE_10_WITH_PEPPER", "RELEASE_11" })
+	@EnumSource(names = { "VERSION_8", "VERSION_8_WITH_PEPPER", "RELEASE_10", "RELEASE_10_WITH_PEPPER", "RELEASE_11",
+			"VERSION_9" })
 	void plannedJobIsFoundAndCancelledByItsBusinessId(ReleasedDump dump) throws Exception {
 		upgrade(dump);
 		new Version8Checks(this.node, this::answer).assertPlannedJobIsFoundAndCancelled();
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "RELEASE_10", "RELEASE_10_WITH_PEPPER", "RELEASE_11" })
+	@EnumSource(names = { "RELEASE_10", "RELEASE_10_WITH_PEPPER", "RELEASE_11", "VERSION_9" })
 	void countedErasureOfACustomerSparesTheJobThatNowHasAnotherKey(ReleasedDump dump) throws Exception {
 		upgrade(dump);
 		this.node.jobs().completeBulk(bulkAction("criteria -> 'with-key' is not null"), AUDIT);
 		assertThat(job(answer("same-customer")).erasure()).isNotNull();
 		assertThat(job(answer("new-customer")).erasure()).isNull();
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "VERSION_9", "VERSION_9_WITH_PEPPER" })
+	void movedJobsStayMovedAndCountedMovesContinue(ReleasedDump dump) throws Exception {
+		upgrade(dump);
+		Version9Checks version9 = new Version9Checks(this.node, this::answer);
+		version9.assertJobsAreMoved();
+		version9.assertCountedActionsContinue(bulkAction("kind = 'change-priority'"), bulkAction("kind = 'move'"));
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "VERSION_9", "VERSION_9_WITH_PEPPER" })
+	void limitsOfSingleKeysStillHold(ReleasedDump dump) throws Exception {
+		upgrade(dump);
+		Version9Checks version9 = new Version9Checks(this.node, this::answer);
+		version9.assertKeyLimitsAreReadable();
+		version9.assertOverrideHoldsJobsUntilItEnds(this.clock);
 	}
 
 	private void upgrade(ReleasedDump dump) throws Exception {
@@ -249,6 +269,9 @@ class ReleasedDataIntegrationTests {
 		}
 		if (dump.compareTo(ReleasedDump.RELEASE_10) >= 0) {
 			answers.putAll(Release10Calls.accepted().sendTo(this.node));
+		}
+		if (dump.version() >= 9) {
+			answers.putAll(Version9Calls.accepted().sendTo(this.node));
 		}
 		answers.put("redrive", this.node.jobs().redrive(answer("redriven"), "again", AUDIT).jobId());
 		assertThat(answers).containsOnlyKeys(this.jdbc.queryForList("select request from answer", String.class))

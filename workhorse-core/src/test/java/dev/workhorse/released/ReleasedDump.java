@@ -31,7 +31,8 @@ public enum ReleasedDump {
 	VERSION_7_WITH_PEPPER("0.8.0", 7, "released-pepper"), VERSION_8("0.9.0", 8, null),
 	VERSION_8_WITH_PEPPER("0.9.0", 8, "released-pepper"), RELEASE_10("0.10.0", 8, null),
 	RELEASE_10_WITH_PEPPER("0.10.0", 8, "released-pepper"), RELEASE_11("0.11.0", 8, null),
-	RELEASE_11_WITH_PEPPER("0.11.0", 8, "released-pepper");
+	RELEASE_11_WITH_PEPPER("0.11.0", 8, "released-pepper"), VERSION_9("0.12.0", 9, null),
+	VERSION_9_WITH_PEPPER("0.12.0", 9, "released-pepper");
 
 	private final String release;
 
