@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -41,6 +42,12 @@ final class EffectTraffic implements Traffic {
 		.formatted(BAD_VALUE);
 
 	private static final int BURST = 4;
+
+	/**
+	 * After this time, a handler in the job's transaction continues, and leaves the value
+	 * to its commit.
+	 */
+	private static final Duration WAIT_FOR_A_CONNECTION = Duration.ofSeconds(2);
 
 	private static final String PLAIN = "effects";
 
@@ -84,11 +91,14 @@ final class EffectTraffic implements Traffic {
 
 	private static UUID fulfil(Node node, Work work, JobContext job) {
 		for (String step : List.of("reserve", "charge", "ship")) {
+			long start = System.nanoTime();
 			UUID value = job.effect(step, UUID.class, () -> {
 				node.nature().work();
 				return note("called", work, job, step, UUID.randomUUID());
 			});
-			note("used", work, job, step, value);
+			boolean mayBeUnstored = job.type().equals(TRANSACTIONAL)
+					&& System.nanoTime() - start >= WAIT_FOR_A_CONNECTION.toNanos();
+			note((mayBeUnstored) ? "continued" : "used", work, job, step, value);
 		}
 		return node.run(work, job);
 	}
