@@ -58,7 +58,7 @@ class ArchitectureTests {
 		.should()
 		.beFreeOfCycles()
 		.ignoreDependency(DEFAULT_CODEC,
-				Predicates.resideInAnyPackage("dev.workhorse.payload.internal", "dev.workhorse.internal.legacy"))
+				Predicates.resideInAnyPackage("dev.workhorse.payload.internal", "dev.workhorse.internal.storeddata"))
 		.allowEmptyShould(true);
 
 	@ArchTest

@@ -33,7 +33,6 @@ class ArchitectureTests {
 	 */
 	private static final Map<String, String> INTERNAL_PACKAGES = Map.ofEntries(
 			Map.entry("handler", "@Transactional follows the rules for a handler's transaction"),
-			Map.entry("legacy", "Jackson 3 reads the same spellings of stored JSON as Jackson 2"),
 			Map.entry("loop", "threads are created in one way, and the pool's watchdog interrupts handlers"),
 			Map.entry("operations.attention", "the page, health and meters read findings"),
 			Map.entry("operations.bulk", "the page counts the jobs of a bulk action in short requests"),
@@ -45,6 +44,7 @@ class ArchitectureTests {
 			Map.entry("search", "the page names the job of a key, and the customer of each hit"),
 			Map.entry("setup", "the starter adds set-up warnings, and sets up the worker's connections"),
 			Map.entry("sql", "the worker's pool sets up its sessions within the core's time limits"),
+			Map.entry("storeddata", "Jackson 3 reads the same spellings of stored JSON as Jackson 2"),
 			Map.entry("transaction", "the endpoint, health and meters use the spare connections"),
 			Map.entry("validation", "@Valid lists its violations as the core does"));
 

@@ -31,7 +31,7 @@ class LinkageTests {
 	private static final List<String> BOOT_4_ONLY = List.of(
 			"dev.workhorse.autoconfigure.health.WorkhorseHealthContributorAutoConfiguration",
 			"dev.workhorse.autoconfigure.health.WorkhorseHealthIndicator",
-			"dev.workhorse.autoconfigure.internal.legacy.Jackson3",
+			"dev.workhorse.autoconfigure.internal.storeddata.Jackson3",
 			"dev.workhorse.autoconfigure.internal.payload.Jackson3",
 			"dev.workhorse.autoconfigure.internal.payload.PayloadCodecConfigurations$Jackson3");
 

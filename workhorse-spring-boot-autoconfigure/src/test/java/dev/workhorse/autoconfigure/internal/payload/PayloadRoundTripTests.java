@@ -21,7 +21,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.workhorse.internal.json.JsonEquivalence;
 import dev.workhorse.internal.json.RoundTripCheck;
-import dev.workhorse.internal.legacy.OffsetTimes;
+import dev.workhorse.internal.storeddata.OffsetTimes;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadException;

@@ -10,7 +10,6 @@ import java.util.Set;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.workhorse.autoconfigure.internal.legacy.TwoMappersCodec;
 import dev.workhorse.autoconfigure.internal.properties.WorkhorseProperties.Mapper;
 import dev.workhorse.internal.json.JsonEquivalence;
 import dev.workhorse.payload.Jackson2PayloadCodec;

@@ -1,4 +1,4 @@
-package dev.workhorse.autoconfigure.internal.legacy;
+package dev.workhorse.autoconfigure.internal.handler;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,7 +21,7 @@ import org.springframework.util.ClassUtils;
  * applications that have not set {@code workhorse.advice.hide-waits-from}. The error is
  * thrown only through advice that does not seem to treat it as a failure.
  */
-public final class AdviceClassifier {
+final class AdviceClassifier {
 
 	private static final Logger logger = LoggerFactory.getLogger(AdviceClassifier.class);
 
@@ -31,7 +31,7 @@ public final class AdviceClassifier {
 	 * Guess whether an advice lets the {@link SuspendExecution} of a waiting handler pass
 	 * without treating it as a failure.
 	 */
-	public boolean letsWaitsPass(Advice advice, String name) {
+	boolean letsWaitsPass(Advice advice, String name) {
 		if (advice instanceof AfterReturningAdvice || advice instanceof AbstractCacheInvoker
 				|| advice instanceof ExposeInvocationInterceptor) {
 			return true;

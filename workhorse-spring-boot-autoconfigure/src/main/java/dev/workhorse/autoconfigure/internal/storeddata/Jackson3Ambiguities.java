@@ -1,4 +1,4 @@
-package dev.workhorse.autoconfigure.internal.legacy;
+package dev.workhorse.autoconfigure.internal.storeddata;
 
 import java.time.Month;
 import java.util.Collection;

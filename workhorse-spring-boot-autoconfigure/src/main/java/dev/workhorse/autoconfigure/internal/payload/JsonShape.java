@@ -1,4 +1,4 @@
-package dev.workhorse.autoconfigure.internal.legacy;
+package dev.workhorse.autoconfigure.internal.payload;
 
 import java.io.IOException;
 import java.util.ArrayDeque;

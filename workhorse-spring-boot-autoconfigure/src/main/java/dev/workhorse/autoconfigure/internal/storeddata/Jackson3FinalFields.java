@@ -1,4 +1,4 @@
-package dev.workhorse.autoconfigure.internal.legacy;
+package dev.workhorse.autoconfigure.internal.storeddata;
 
 import java.lang.reflect.Modifier;
 import java.time.temporal.Temporal;

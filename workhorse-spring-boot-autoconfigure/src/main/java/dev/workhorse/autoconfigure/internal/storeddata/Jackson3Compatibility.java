@@ -1,10 +1,10 @@
-package dev.workhorse.autoconfigure.internal.legacy;
+package dev.workhorse.autoconfigure.internal.storeddata;
 
 import java.time.Month;
 import java.time.Year;
 import java.util.Locale;
 
-import dev.workhorse.internal.legacy.EnumAndLocaleCorrector;
+import dev.workhorse.internal.storeddata.EnumAndLocaleCorrector;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;

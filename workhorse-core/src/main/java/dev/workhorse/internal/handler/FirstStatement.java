@@ -1,4 +1,4 @@
-package dev.workhorse.internal.legacy;
+package dev.workhorse.internal.handler;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
@@ -29,7 +29,7 @@ import org.springframework.util.ReflectionUtils;
  * If the connection cannot be proxied, {@link #wasOnlyStatementAndFailedOn} returns
  * {@code false}.
  */
-public final class FirstStatement implements ConnectionHandle {
+final class FirstStatement implements ConnectionHandle {
 
 	/**
 	 * The private field through which the proxy is installed. Spring has no API for
@@ -53,7 +53,7 @@ public final class FirstStatement implements ConnectionHandle {
 	/**
 	 * Start watching the statements that run on the connection of a transaction.
 	 */
-	public FirstStatement(ConnectionHolder holder) {
+	FirstStatement(ConnectionHolder holder) {
 		this.holder = holder;
 		// Do not watch a connection that is in use, because its current user would bypass
 		// the proxy.
@@ -61,7 +61,7 @@ public final class FirstStatement implements ConnectionHandle {
 		replaceHandle(this);
 	}
 
-	public void stopWatching() {
+	void stopWatching() {
 		if (this.holder.getConnectionHandle() == this) {
 			replaceHandle(this.originalHandle);
 		}
@@ -78,7 +78,7 @@ public final class FirstStatement implements ConnectionHandle {
 		}
 	}
 
-	public boolean wasOnlyStatementAndFailedOn(ConnectionHolder aborted) {
+	boolean wasOnlyStatementAndFailedOn(ConnectionHolder aborted) {
 		return aborted == this.holder && this.state == State.FAILED_ALONE;
 	}
 

@@ -1,4 +1,4 @@
-package dev.workhorse.autoconfigure.internal.legacy;
+package dev.workhorse.autoconfigure.internal.storeddata;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import dev.workhorse.internal.legacy.EnumAndLocaleCorrector;
-import dev.workhorse.internal.legacy.KnownNames;
-import dev.workhorse.internal.legacy.PropertyNameMatcher;
 import dev.workhorse.internal.setup.SetupWarning;
 import dev.workhorse.internal.setup.SetupWarnings;
+import dev.workhorse.internal.storeddata.EnumAndLocaleCorrector;
+import dev.workhorse.internal.storeddata.KnownNames;
+import dev.workhorse.internal.storeddata.PropertyNameMatcher;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;

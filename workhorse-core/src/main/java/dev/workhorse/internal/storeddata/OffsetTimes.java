@@ -1,4 +1,4 @@
-package dev.workhorse.internal.legacy;
+package dev.workhorse.internal.storeddata;
 
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeParseException;
