@@ -1,17 +1,13 @@
 package dev.workhorse.internal.liveness;
 
-import java.sql.SQLException;
-import java.util.Set;
 import java.util.function.Supplier;
 
 import dev.workhorse.internal.loop.Deadline;
+import dev.workhorse.internal.sql.ConnectionFailures;
 import dev.workhorse.internal.sql.DatabaseFailure;
 import dev.workhorse.internal.sql.IdleTransactionLimit;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
-import org.springframework.transaction.TransactionSystemException;
 
 /**
  * Keeps the {@link IdleTransactionLimit} from failing the start of a node that has only
@@ -20,12 +16,6 @@ import org.springframework.transaction.TransactionSystemException;
 public final class PausedNode {
 
 	private static final Logger logger = LoggerFactory.getLogger(PausedNode.class);
-
-	/**
-	 * The server's own state, and those of a driver that finds the connection closed
-	 * before it has read that.
-	 */
-	private static final Set<String> ENDED_SESSION_SQL_STATES = Set.of("25P03", "08003", "08006");
 
 	private PausedNode() {
 	}
@@ -50,26 +40,13 @@ public final class PausedNode {
 			return work.get();
 		}
 		catch (RuntimeException ex) {
-			if (!limit.hasPassed() || !hasLostItsSession(ex)) {
+			if (!limit.hasPassed() || !ConnectionFailures.wasLost(ex)) {
 				throw ex;
 			}
 			logger.info("Trying again, because the database has ended a transaction, as after a pause of this node: {}",
 					DatabaseFailure.cause(ex));
 			return work.get();
 		}
-	}
-
-	private static boolean hasLostItsSession(@Nullable Throwable failure) {
-		if (failure instanceof SQLException sql
-				&& ENDED_SESSION_SQL_STATES.contains(String.valueOf(sql.getSQLState()))) {
-			return true;
-		}
-		// The rollback fails too, and then hides the first failure.
-		if (failure instanceof TransactionSystemException rollback
-				&& hasLostItsSession(rollback.getApplicationException())) {
-			return true;
-		}
-		return failure != null && hasLostItsSession(failure.getCause());
 	}
 
 }

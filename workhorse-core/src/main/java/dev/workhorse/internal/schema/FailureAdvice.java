@@ -4,6 +4,8 @@ import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.util.Objects;
 
+import dev.workhorse.internal.sql.ConnectionFailures;
+
 import org.springframework.core.NestedExceptionUtils;
 
 /**
@@ -38,7 +40,7 @@ final class FailureAdvice {
 			case "57014" -> "unless somebody cancelled the statement, " + adviceToDisable("statement_timeout");
 			case "" -> "correct that, then start again";
 			default ->
-				(state.matches("08...|57P..")) ? "check that PostgreSQL is running and reachable, then start again"
+				(ConnectionFailures.isLostOrRefused(state)) ? "check that PostgreSQL is running and reachable, then start again"
 						: "correct that (SQL state %s), then start again".formatted(state);
 		};
 	}

@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 import dev.workhorse.autoconfigure.internal.endpoint.route.Refusal;
+import dev.workhorse.internal.sql.ConnectionFailures;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -72,7 +73,7 @@ final class ReactiveBodyFilter implements WebFilter {
 
 	Mono<Void> answerLostConnection(ServerWebExchange exchange, Throwable failure) {
 		if (!this.bodyValidator.isEndpointPath(decodedPath(exchange.getRequest()))
-				|| !LostConnections.isCauseOf(failure) || exchange.getResponse().isCommitted()) {
+				|| !ConnectionFailures.wasLost(failure) || exchange.getResponse().isCommitted()) {
 			return Mono.error(failure);
 		}
 		return refuseAfterFailure(exchange, LostConnections.report(failure));
