@@ -4,4 +4,4 @@
 update workhorse.bulk_action
 set criteria = jsonb_set(criteria, '{counting}', cast(:position as jsonb))
 where id = :id
-returning *
+returning id, kind, run_at, criteria, total, relatives, applied, skipped

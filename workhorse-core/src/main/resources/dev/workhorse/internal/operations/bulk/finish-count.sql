@@ -7,4 +7,4 @@ update workhorse.bulk_action
 set relatives = :relatives,
   criteria = case when total > 0 then nullif(criteria - 'counting', '{}') end
 where id = :id
-returning *
+returning id, kind, run_at, criteria, total, relatives, applied, skipped
