@@ -1,37 +1,12 @@
-# Every error fires an alert, whichever nodes report it. Each check lists all alerts that have fired up to its time.
+# Every error fires an alert. Each check lists all alerts that have fired up to its time.
 rule_files:
   - ../../docs/operating/alerts.yml
 
 tests:
-  - name: only nodes of 0.7.0 report
+  - name: there is an error of each kind, and no type mostly fails
     interval: 1m
     input_series:
       - &worker {series: workhorse_nodes, values: 1x90}
-      - {series: 'workhorse_issues{kind="failed",severity="error"}', values: 1x5}
-      - {series: 'workhorse_issues{kind="retrying",severity="error"}', values: 1x5}
-      - {series: 'workhorse_issues{kind="stuck-workflows",severity="error"}', values: 1x5}
-      - {series: 'workhorse_issues{kind="failing",severity="error"}', values: 1x5}
-      - {series: 'workhorse_issues{kind="unhandled",severity="error"}', values: 1x5}
-      - {series: 'workhorse_issues{kind="stalled",severity="error"}', values: 1x5}
-      - {series: 'workhorse_issues{kind="recurring",severity="error"}', values: 1x5}
-      - {series: 'workhorse_issues{kind="paused",severity="error"}', values: 1x5}
-    promql_expr_test:
-      - expr: &ever-fired group without (alertstate) (max_over_time(ALERTS{alertstate="firing"}[2h]))
-        eval_time: 2m
-        exp_samples:
-          - {labels: '{alertname="WorkhorseWorkFails",severity="critical",kind="failed"}', value: 1}
-          - {labels: '{alertname="WorkhorseWorkFails",severity="critical",kind="retrying"}', value: 1}
-          - {labels: '{alertname="WorkhorseWorkFails",severity="critical",kind="stuck-workflows"}', value: 1}
-          - {labels: '{alertname="WorkhorseWorkFails",severity="critical",kind="failing"}', value: 1}
-          - {labels: '{alertname="WorkhorseWorkFails",severity="critical",kind="unhandled"}', value: 1}
-          - {labels: '{alertname="WorkhorseWorkFails",severity="critical",kind="stalled"}', value: 1}
-          - {labels: '{alertname="WorkhorseWorkFails",severity="critical",kind="recurring"}', value: 1}
-          - {labels: '{alertname="WorkhorseWorkFails",severity="critical",kind="paused"}', value: 1}
-
-  - name: new nodes report the same errors, and no type mostly fails
-    interval: 1m
-    input_series:
-      - *worker
       - {series: 'workhorse_issues{kind="failed",severity="error"}', values: 1x5}
       - {series: 'workhorse_queue_issues{kind="failed",queue="mail",severity="error",type="send"}', values: 1x5}
       - {series: 'workhorse_issues{kind="retrying",severity="error"}', values: 1x5}
@@ -49,7 +24,7 @@ tests:
       - {series: 'workhorse_issues{kind="paused",severity="error"}', values: 1x5}
       - {series: 'workhorse_queue_issues{kind="paused",queue="hooks",severity="error",type="none"}', values: 1x5}
     promql_expr_test:
-      - expr: *ever-fired
+      - expr: &ever-fired group without (alertstate) (max_over_time(ALERTS{alertstate="firing"}[2h]))
         eval_time: 2m
         exp_samples:
           - {labels: '{alertname="WorkhorseSomeJobsFail",severity="warning",kind="failed",queue="mail",type="send"}', value: 1}
@@ -61,12 +36,12 @@ tests:
           - {labels: '{alertname="WorkhorseWorkFails",severity="critical",queue="default",type="invoice"}', value: 1}
           - {labels: '{alertname="WorkhorseWorkFails",severity="critical",queue="hooks",type="none"}', value: 1}
 
-  - name: one application has a new node, and another has none
+  - name: one application can read where its errors are, and another cannot
     interval: 1m
     input_series:
       - *worker
-      - {series: 'workhorse_issues{application="shop",instance="old",kind="failed",severity="error"}', values: 1x5}
-      - {series: 'workhorse_queue_issues{application="shop",instance="new",kind="failed",queue="mail",severity="error",type="send"}', values: 1x5}
+      - {series: 'workhorse_issues{application="shop",instance="a",kind="failed",severity="error"}', values: 1x5}
+      - {series: 'workhorse_queue_issues{application="shop",instance="b",kind="failed",queue="mail",severity="error",type="send"}', values: 1x5}
       - {series: 'workhorse_issues{application="billing",kind="failed",severity="error"}', values: 1x5}
     promql_expr_test:
       - expr: *ever-fired

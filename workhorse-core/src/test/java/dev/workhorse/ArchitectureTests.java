@@ -43,7 +43,7 @@ class ArchitectureTests {
 			"dev.workhorse.workflow.." };
 
 	/**
-	 * It assembles its parts as {@code runtime} does, but was released in an API package.
+	 * It assembles its parts as {@code runtime} does, but applications create it.
 	 */
 	private static final DescribedPredicate<JavaClass> DEFAULT_CODEC = Predicates
 		.belongToAnyOf(Jackson2PayloadCodec.class);
@@ -60,17 +60,6 @@ class ArchitectureTests {
 		.ignoreDependency(DEFAULT_CODEC,
 				Predicates.resideInAnyPackage("dev.workhorse.payload.internal", "dev.workhorse.internal.storeddata"))
 		.allowEmptyShould(true);
-
-	@ArchTest
-	static final ArchRule publicExceptionsPinTheirSerialVersion = classes().that()
-		.areAssignableTo(Throwable.class)
-		.and()
-		.arePublic()
-		.and()
-		.resideOutsideOfPackage("..internal..")
-		.should(ArchCondition.from(DescribedPredicate.<JavaClass>describe("declare a serialVersionUID",
-				(type) -> type.tryGetField("serialVersionUID").isPresent())))
-		.because("a new method would otherwise make the serialized exceptions of a release unreadable");
 
 	@ArchTest
 	static final ArchRule apiDoesNotSeeInternals = noClasses().that()

@@ -14,7 +14,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Measures one case of {@link WatchingWorkload} in an empty database, and prints its
- * rows. It uses only what release 0.8.0 has.
+ * rows.
  */
 public final class WatchingCase {
 

@@ -47,7 +47,7 @@ final class EffectTraffic implements Traffic {
 	 * After this time, a handler in the job's transaction continues, and leaves the value
 	 * to its commit.
 	 */
-	private static final Duration WAIT_FOR_A_CONNECTION = Duration.ofSeconds(2);
+	static final Duration WAIT_FOR_A_CONNECTION = Duration.ofSeconds(2);
 
 	private static final String PLAIN = "effects";
 

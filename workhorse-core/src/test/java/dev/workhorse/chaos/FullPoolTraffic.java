@@ -242,7 +242,7 @@ final class FullPoolTraffic implements Traffic {
 				note((hasConnection()) ? "rolled-back" : "cut-off", work, job, step, value);
 				throw ex;
 			}
-			if (System.nanoTime() - start > Duration.ofSeconds(2).toNanos()) {
+			if (System.nanoTime() - start >= EffectTraffic.WAIT_FOR_A_CONNECTION.toNanos()) {
 				note("continued", work, job, step, value);
 			}
 		}

@@ -91,7 +91,6 @@ class RetentionGrowthIntegrationTests extends AbstractGrowthTests {
 		assertThat(maintainAfterRestart() + maintainAfterRestart() + maintainAfterRestart()).isOne();
 	}
 
-	// Nodes of earlier releases delete positions with the same statement.
 	@Test
 	void positionsGoOnceNoNodeStoresThem() {
 		seedKeptJobs(3_500);

@@ -43,7 +43,8 @@ class ArchitectureTests {
 			Map.entry("operations.workload", "the page shows what nodes work on, and what an abort would reach"),
 			Map.entry("search", "the page names the job of a key, and the customer of each hit"),
 			Map.entry("setup", "the starter adds set-up warnings, and sets up the worker's connections"),
-			Map.entry("sql", "the worker's pool keeps the core's time limits, and the endpoint recognizes lost connections"),
+			Map.entry("sql",
+					"the worker's pool keeps the core's time limits, and the endpoint recognizes lost connections"),
 			Map.entry("storeddata", "Jackson 3 reads the same spellings of stored JSON as Jackson 2"),
 			Map.entry("transaction", "the endpoint, health and meters use the spare connections"),
 			Map.entry("validation", "@Valid lists its violations as the core does"));

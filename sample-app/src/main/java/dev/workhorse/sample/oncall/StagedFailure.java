@@ -6,8 +6,6 @@ package dev.workhorse.sample.oncall;
  */
 final class StagedFailure extends RuntimeException {
 
-	private static final long serialVersionUID = 1L;
-
 	StagedFailure(String message) {
 		super(message, null, false, false);
 	}

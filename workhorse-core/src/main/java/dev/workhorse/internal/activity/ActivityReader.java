@@ -20,8 +20,7 @@ final class ActivityReader {
 
 	/**
 	 * The counter kind whose value is the longest queue wait in milliseconds, not a
-	 * count. Its name starts with {@code attempt.}, because older releases ignore unknown
-	 * kinds only under that prefix.
+	 * count.
 	 */
 	static final String LONGEST_WAIT_COUNTER_KIND = "attempt.longest-wait";
 
@@ -110,9 +109,9 @@ final class ActivityReader {
 			for (Map.Entry<Long, long[]> wait : this.waits.entrySet()) {
 				seen += wait.getValue()[minute];
 				if (seen > 0 && seen * 100 >= all * 95) {
-					// The longest wait is more precise than the bucket's upper bound. But
-					// older nodes do not report it, so use it only if it falls into the
-					// percentile's bucket.
+					// The longest wait is more precise than the bucket's upper bound. Use
+					// it
+					// only if it falls into the percentile's bucket.
 					long longest = this.longestWaits[minute];
 					boolean inBucket = longest > 0
 							&& PostgresActivity.bucketUpperBoundMillis(Duration.ofMillis(longest)) == wait.getKey();

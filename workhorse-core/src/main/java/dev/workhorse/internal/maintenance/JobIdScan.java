@@ -39,8 +39,8 @@ final class JobIdScan implements ResumableScan {
 	}
 
 	/**
-	 * Removes the signals whose job no longer exists. They remain if a node of an older
-	 * release removed the job, or if they were not committed by then.
+	 * Removes the signals whose job no longer exists. They remain if an earlier release
+	 * removed the job, or if they were not committed by then.
 	 */
 	static JobIdScan ofOrphanedSignals() {
 		return new JobIdScan("orphaned signals", REMOVE_ORPHANED_SIGNALS);

@@ -39,9 +39,9 @@ final class FailureAdvice {
 			case "55P03" -> adviceToDisable("lock_timeout");
 			case "57014" -> "unless somebody cancelled the statement, " + adviceToDisable("statement_timeout");
 			case "" -> "correct that, then start again";
-			default ->
-				(ConnectionFailures.isLostOrRefused(state)) ? "check that PostgreSQL is running and reachable, then start again"
-						: "correct that (SQL state %s), then start again".formatted(state);
+			default -> (ConnectionFailures.isLostOrRefused(state))
+					? "check that PostgreSQL is running and reachable, then start again"
+					: "correct that (SQL state %s), then start again".formatted(state);
 		};
 	}
 

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 public final class PlannerSettings {
 
 	/**
-	 * A compile-time constant, because benchmarks also use it with older releases' jars.
+	 * The statements that apply these settings to a session.
 	 */
 	public static final String SQL = "set enable_seqscan = off; set enable_bitmapscan = off; "
 			+ "set jit = off; set plan_cache_mode = force_generic_plan";

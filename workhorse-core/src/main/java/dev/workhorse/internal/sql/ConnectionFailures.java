@@ -34,8 +34,8 @@ public final class ConnectionFailures {
 	}
 
 	public static boolean isLostOrRefused(@Nullable String sqlState) {
-		return sqlState != null
-				&& (isLost(sqlState) || sqlState.startsWith(CONNECTION_EXCEPTION_CLASS) || sqlState.equals(CANNOT_CONNECT_NOW));
+		return sqlState != null && (isLost(sqlState) || sqlState.startsWith(CONNECTION_EXCEPTION_CLASS)
+				|| sqlState.equals(CANNOT_CONNECT_NOW));
 	}
 
 	/**

@@ -38,17 +38,18 @@ public final class EarlierReleaseEventKeys {
 	 */
 	public EnqueueKey storedForm(EnqueueKey key) {
 		EnqueueKey utc = ReceivedTimes.inUtc(key);
-		return (!utc.equals(key) && isOwnedByLegacyEvent(utc) && findWhetherOwnersAreLegacy(key).isEmpty()) ? utc : key;
+		return (!utc.equals(key) && isOwnedByEarlierEvent(utc) && findWhetherOwnersAreEarlier(key).isEmpty()) ? utc
+				: key;
 	}
 
 	/**
 	 * Return whether an event that an earlier release stored owns the key.
 	 */
-	public boolean isOwnedByLegacyEvent(EnqueueKey key) {
-		return this.hasher.mayHaveEarlierReleaseKeys() && findWhetherOwnersAreLegacy(key).contains(true);
+	public boolean isOwnedByEarlierEvent(EnqueueKey key) {
+		return this.hasher.mayHaveEarlierReleaseKeys() && findWhetherOwnersAreEarlier(key).contains(true);
 	}
 
-	private List<Boolean> findWhetherOwnersAreLegacy(EnqueueKey key) {
+	private List<Boolean> findWhetherOwnersAreEarlier(EnqueueKey key) {
 		MapSqlParameterSource values = new MapSqlParameterSource("key_hash",
 				this.hasher.digest(KeySpace.EVENT, key).bytes())
 			.addValue("retention_ms", this.retention.toMillis());

@@ -90,7 +90,7 @@ public final class EarlierReleaseRequests {
 		}
 		EnqueueKey utc = ReceivedTimes.inUtc(key);
 		boolean storedInUtc = !utc.equals(key) && payloadStoredByEarlierRelease(digest.apply(utc)) != null;
-		EnqueueKey older = (storedInUtc) ? utc : legacyKeyOfProxyPayload(key, payload, json, digest);
+		EnqueueKey older = (storedInUtc) ? utc : earlierKeyOfProxyPayload(key, payload, json, digest);
 		return (older != null && keyOwner(digest.apply(key)) == null) ? older : null;
 	}
 
@@ -98,7 +98,7 @@ public final class EarlierReleaseRequests {
 	 * Return the key that an earlier release derived from a payload that is a proxy
 	 * object, or {@code null} unless that release stored this key with the same payload.
 	 */
-	private @Nullable EnqueueKey legacyKeyOfProxyPayload(EnqueueKey key, @Nullable Object payload, String json,
+	private @Nullable EnqueueKey earlierKeyOfProxyPayload(EnqueueKey key, @Nullable Object payload, String json,
 			Function<EnqueueKey, KeyDigest> digest) {
 		EnqueueKey shared = (payload != null) ? PayloadType.of(payload.getClass()).earlierKey(key, payload) : null;
 		String storedPayload = (shared != null) ? payloadStoredByEarlierRelease(digest.apply(shared)) : null;

@@ -1,4 +1,4 @@
--- Deletes up to :max_rows rows of start_rate, the token buckets with which nodes of schema version 1 enforce rate
+-- Deletes up to :max_rows rows of start_rate, the token buckets that were stored under schema version 1 for rate
 -- limits. Only buckets that have refilled completely are deleted, since those mean the same as no row.
 -- Locks: the deleted rows; skips locked ones.
 -- Index: start_rate_pk; it scans that table to find them.

@@ -101,8 +101,8 @@ final class SpanBuilder {
 
 	/**
 	 * Use an unfinished job's current state to correct the end times of the waits that
-	 * have no span yet. That state is reliable even if a node of an older release
-	 * recorded the last result without a due time.
+	 * have no span yet. That state is reliable even if an earlier release stored the last
+	 * result without a due time.
 	 */
 	private void correctWaitsFromCurrentState(Moment now) {
 		Instant due = now.dueAt();

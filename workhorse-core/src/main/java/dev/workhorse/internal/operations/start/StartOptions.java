@@ -24,8 +24,8 @@ public record StartOptions(@Nullable String queue, @Nullable String concurrencyK
 	}
 
 	/**
-	 * List only the choices that were made, so that a request without any has the same
-	 * hash as on a node of 0.7.0.
+	 * List only the choices that were made, so that a request without any still matches
+	 * the hashes that were stored before these choices existed.
 	 */
 	List<String> content() {
 		List<String> content = new ArrayList<>();

@@ -1,8 +1,8 @@
 /**
  * Pauses and resumes queues automatically: when a handler asks for a pause, or when a
  * circuit breaker opens after repeated failures. A queue is paused while it has a row in
- * {@code queue_control}. Claims and nodes of older releases check only that row. The row
- * contains no error message, so erasing a job leaves no copy of its data there.
+ * {@code queue_control}. Claims check only that row. The row contains no error message,
+ * so erasing a job leaves no copy of its data there.
  */
 @NullMarked
 package dev.workhorse.internal.worker.pause;

@@ -2,8 +2,7 @@
 -- data) must also erase the jobs that were created for the events it emitted, and the deleted event was the only
 -- indexed path to them. So the function records in job_origin that those jobs descend from the emitting job.
 -- Locks the rows of job_origin whose heir_id is the event. Indexes: those of pass_on_origins.
--- This is a stored function because as a trigger it covers every statement that removes an event, including those of
--- old nodes.
+-- This is a stored function because as a trigger it covers every statement that removes an event.
 create function workhorse.notice_event_removal() returns trigger
 language plpgsql
 set enable_seqscan = off

@@ -1,4 +1,4 @@
--- Returns the simple class name of an error's root cause, or null if it has no cause. Nodes of schema version 1 store
+-- Returns the simple class name of an error's root cause, or null if it has no cause. Nodes of schema version 1 stored
 -- the cause only in the stack trace, so the function falls back to parsing that.
 -- Locks nothing.
 -- This is a stored function because grouping and filtering must read the same cause.

@@ -1,6 +1,6 @@
 -- Returns whether a job's error matches the error filter of a list, search or bulk action. The filter (name) can be the
 -- full or simple name of the exception class, the simple name of the root cause, or both in the format of error_name. A
--- full class name never matches a cause, so that filters written for earlier releases still select the same jobs.
+-- full class name never matches a cause.
 -- Locks nothing.
 -- This is a stored function because lists, searches and bulk actions must select the same errors.
 create function workhorse.error_matches(error jsonb, name text) returns boolean
@@ -18,9 +18,7 @@ begin
   end if;
   cause := workhorse.error_cause(plain);
   return coalesce(name in (
-    cause, workhorse.error_name(class_name, cause), workhorse.error_name(short_name, cause),
-    -- Earlier releases used this name for every group of errors without a cause.
-    case when cause is null then class_name || ' without a cause' end
+    cause, workhorse.error_name(class_name, cause), workhorse.error_name(short_name, cause)
   ), false);
 end
 $$;

@@ -17,7 +17,7 @@ as $$
     case when last.kind = 'postponed' then coalesce(failure.attempt, 0) else last.attempt end,
     case
       when failure.id is not null then failure.details
-      -- Nodes of schema version 3 store a postponement without an exception class.
+      -- Postponements stored under schema version 3 have no exception class.
       when last.kind = 'postponed' then '{"type": "postponed"}' || last.details
       else last.details
     end,

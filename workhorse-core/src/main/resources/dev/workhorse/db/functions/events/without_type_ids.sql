@@ -1,5 +1,5 @@
 -- Returns a JSON value without the members named "@workhorse:...", in which the Java class TypeIds records types. Event
--- filters ignore these members, because older nodes write the same values without them.
+-- filters ignore these members, because stored events and filters can have the same values without them.
 -- Locks nothing.
 -- This is a stored function because matches and jobs_awaiting must compare values alike.
 create function workhorse.without_type_ids(value jsonb) returns jsonb

@@ -89,7 +89,7 @@ found as (
 select
   found.queue, found.job_id, found.dead_letter, entry.at,
   (select job.type from workhorse.job where job.id = found.job_id) as type,
-  -- Nodes of schema version 3 store a postponement without an exception class.
+  -- Postponements stored under schema version 3 have no exception class.
   coalesce(entry.details ->> 'type', 'postponed') as error_type, workhorse.error_cause(entry.details) as cause,
   entry.details ->> 'message' as error_message
 from found

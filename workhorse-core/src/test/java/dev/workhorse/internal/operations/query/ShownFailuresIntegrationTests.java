@@ -87,7 +87,7 @@ class ShownFailuresIntegrationTests extends AbstractStoreTests {
 		assertThat(this.jobs.deadLettersByError(ALL).items()).extracting(ErrorGroup::errorName)
 			.containsExactlyInAnyOrder("java.lang.IllegalStateException caused by ArithmeticException",
 					"java.lang.IllegalStateException without a cause", "prerequisite-failed");
-		assertThat(List.of("prerequisite-failed without a cause", "java.lang.IllegalStateException without a cause"))
+		assertThat(List.of("prerequisite-failed", "java.lang.IllegalStateException without a cause"))
 			.extracting((name) -> this.jobs.dismissAll(ALL.withError(name), ADA, true))
 			.containsOnly(1L);
 	}

@@ -26,8 +26,8 @@ import org.springframework.util.function.SingletonSupplier;
 /**
  * Keeps events of different classes from being treated as duplicates when they reach one
  * listener with the same {@code @JobKey} value. The first event uses the key in the
- * listener's scope (key namespace), where nodes of earlier releases look for it. An event
- * of another class then uses the key in a separate scope for that class.
+ * listener's scope (key namespace), where the keys that earlier releases stored are, too.
+ * An event of another class then uses the key in a separate scope for that class.
  */
 final class EventIdempotencyKeys {
 

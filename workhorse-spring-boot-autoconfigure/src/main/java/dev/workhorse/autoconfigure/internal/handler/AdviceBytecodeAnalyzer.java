@@ -103,8 +103,9 @@ final class AdviceBytecodeAnalyzer extends ClassVisitor {
 	private boolean letsWaitsPassIn(String method) {
 		// The class counts as harmless (classIsPlain) if it calls proceed() itself, hands
 		// the join point to no other class or callback, and catches neither Throwable nor
-		// Error. For compatibility with earlier releases, this check ignores every catch
-		// in a method that has a try-with-resources.
+		// Error. This check ignores every catch
+		// in a method that has a try-with-resources, which compiles to a catch of
+		// Throwable.
 		boolean classIsPlain = anyMethodMatches((body) -> body.proceeds) && !anyMethodMatches(
 				(body) -> body.passesJoinPointElsewhere() || (body.catchesErrors() && !body.triesWithResources));
 		return classIsPlain || anyMethodMatches((body) -> body.usesSuspendExecution)

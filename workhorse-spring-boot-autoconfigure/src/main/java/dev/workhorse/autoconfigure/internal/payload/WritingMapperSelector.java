@@ -25,11 +25,10 @@ import org.springframework.context.SmartLifecycle;
  * Chooses at startup which Jackson version writes payloads, if an application prefers
  * Jackson 2 and has not set {@code workhorse.payload.mapper}. In such an application,
  * earlier releases wrote with Jackson 3 on Spring Boot 4, and with Jackson 2 on Spring
- * Boot 3.5. Nodes of those releases, event filters and handlers that take a map
- * understand only one of the two forms, so this class keeps the mapper that wrote the
- * latest stored jobs. If the two mappers name properties differently, that mapper is
- * recognized by the stored property names alone. The values prove nothing, because a
- * caller can put any value into a map.
+ * Boot 3.5. Event filters and handlers that take a map understand only one of the two
+ * forms, so this class keeps the mapper that wrote the latest stored jobs. If the two
+ * mappers name properties differently, that mapper is recognized by the stored property
+ * names alone. The values prove nothing, because a caller can put any value into a map.
  */
 public final class WritingMapperSelector implements SmartLifecycle {
 
