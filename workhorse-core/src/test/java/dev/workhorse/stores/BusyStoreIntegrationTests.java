@@ -8,8 +8,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.HandlerDefinition;
-import dev.workhorse.internal.loop.NodeClock;
-import dev.workhorse.internal.worker.FrozenClock;
+import dev.workhorse.internal.wakeup.SteadyFlow;
 import dev.workhorse.runtime.JobStore;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
@@ -61,18 +60,12 @@ class BusyStoreIntegrationTests {
 		startWorker(sharedSlots);
 		Workhorse web = start(this.tenants.builder().workerEnabled(false).build());
 		List<String> sent = new ArrayList<>();
-		FrozenClock.during(() -> {
-			for (int job = 0; job < 60; job++) {
-				// by the nodes' clock, the flow is steady however slow the machine is
-				NodeClock.advance(Duration.ofMillis(20));
-				sent.add(enqueue(web, "busy", job));
-				if (job % 10 == 0) {
-					sent.add(enqueue(web, "quiet", job));
-				}
+		SteadyFlow.send((job) -> {
+			sent.add(enqueue(web, "busy", job));
+			if (job % 10 == 0) {
+				sent.add(enqueue(web, "quiet", job));
 			}
-			Polling.await("the rotation").until(() -> !readsOfRotations().isEmpty());
-			return null;
-		});
+		}, () -> !readsOfRotations().isEmpty());
 		Polling.await("all jobs").atMost(PATIENCE).until(() -> this.ran.size() >= sent.size());
 		assertThat(this.ran).containsExactlyInAnyOrderElementsOf(sent);
 		assertThat(readsOfRotations()).allMatch((sql) -> sql.contains("busy.worker"));

@@ -109,9 +109,8 @@ final class ActivityReader {
 			for (Map.Entry<Long, long[]> wait : this.waits.entrySet()) {
 				seen += wait.getValue()[minute];
 				if (seen > 0 && seen * 100 >= all * 95) {
-					// The longest wait is more precise than the bucket's upper bound. Use
-					// it
-					// only if it falls into the percentile's bucket.
+					// The longest wait is more precise than the bucket's upper bound,
+					// if it falls into the percentile's bucket.
 					long longest = this.longestWaits[minute];
 					boolean inBucket = longest > 0
 							&& PostgresActivity.bucketUpperBoundMillis(Duration.ofMillis(longest)) == wait.getKey();
