@@ -10,6 +10,22 @@ export function showAddress({ view, name }) {
   history.replaceState(null, '', view === 'job' ? jobAddress(name) : location.pathname + storeQuery(store) + location.hash);
 }
 
+/**
+ * A view would drop an empty or repeated criterion, and then offer to act on more jobs than the address names.
+ * @param {URLSearchParams} query
+ */
+function problemOf(query) {
+  for (const [name, value] of query) {
+    if (query.getAll(name).length > 1) {
+      return `The address has '${name}' more than once. Give it only once.`;
+    }
+    if (!value) {
+      return `The address has an empty '${name}'. Give it a value or leave it out.`;
+    }
+  }
+  return undefined;
+}
+
 export function currentRoute() {
   if (showsAllStores) {
     return { view: 'stores', name: '', filter: {} };
@@ -18,9 +34,10 @@ export function currentRoute() {
   if (job && !location.hash) {
     return { view: 'job', name: job, filter: {} };
   }
-  const [path, query] = location.hash.replace(/^#\/?/, '').split('?');
+  const [path, ...rest] = location.hash.replace(/^#\/?/, '').split('?');
+  const query = new URLSearchParams(rest.join('?'));
   const [view, ...names] = path.split('/').map(decodeURIComponent);
-  return { view: view || 'overview', name: names.join('/'), filter: Object.fromEntries(new URLSearchParams(query)) };
+  return { view: view || 'overview', name: names.join('/'), filter: Object.fromEntries(query), problem: problemOf(query) };
 }
 
 export function link(view, name, filter = {}) {

@@ -18,9 +18,9 @@ import org.springframework.core.convert.ConversionException;
  * @param name its name
  * @param parser converts its text, and throws if it cannot
  * @param shape the JSON values that a body may give it
- * @param isFilter whether it restricts which jobs an action applies to, so that the
- * action affects more jobs without it
- * @param mayBeEmpty whether blank text means that it was left out
+ * @param isFilter whether it narrows a list, a count or an action
+ * @param mayBeEmpty whether blank text or {@code null} means that it was left out, which
+ * is safe only if it selects nothing
  * @param <T> the type of its value
  */
 public record Parameter<T>(String name, Function<String, T> parser, JsonShape shape, boolean isFilter,
@@ -65,10 +65,7 @@ public record Parameter<T>(String name, Function<String, T> parser, JsonShape sh
 	}
 
 	/**
-	 * Declare the parameter as a filter, which narrows what an action affects. An action
-	 * refuses an empty filter, which usually comes from a script variable that was not
-	 * set. It refuses a {@code null} filter only if neither the path nor another filter
-	 * narrows the action.
+	 * Declare the parameter as a filter, which the refusal of an unknown one suggests.
 	 */
 	public Parameter<T> asFilter() {
 		return new Parameter<>(this.name, this.parser, this.shape, true, this.mayBeEmpty);

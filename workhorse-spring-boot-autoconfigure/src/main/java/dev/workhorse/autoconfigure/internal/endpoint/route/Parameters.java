@@ -47,10 +47,10 @@ public final class Parameters {
 	public static final Parameter<String> ERROR_TYPE = Parameter.text("errorType").asFilter();
 
 	/** The start of a time range. */
-	public static final Parameter<Instant> FROM = Parameter.time("from").asFilter().allowingEmpty();
+	public static final Parameter<Instant> FROM = Parameter.time("from").asFilter();
 
 	/** The end of a time range, exclusive. */
-	public static final Parameter<Instant> UNTIL = Parameter.time("until").asFilter().allowingEmpty();
+	public static final Parameter<Instant> UNTIL = Parameter.time("until").asFilter();
 
 	private Parameters() {
 	}

@@ -20,7 +20,7 @@ import org.springframework.util.StringUtils;
  * path
  * @param parameters the parameters that the handler can read
  * @param ignored the parameters that it accepts but does not use
- * @param isLenient whether it accepts any unknown parameter
+ * @param isLenient whether it is a read that accepts any unknown parameter
  * @param isHttpOnly whether it is hidden from JMX and Java callers
  * @param handler answers a request
  * @param inEachStore answers for each job store if the request has {@code store=*}, or
@@ -149,9 +149,8 @@ public record Route(OperationType type, String path, @Nullable String action, Li
 		}
 
 		/**
-		 * Accept unknown parameters instead of refusing them, because an earlier release
-		 * accepted them on this route. This is safe only if the path names a single
-		 * target.
+		 * Let a read accept unknown parameters instead of refusing them. This is safe
+		 * only if the path names a single target. An action always refuses them.
 		 */
 		public Builder lenient() {
 			this.lenient = true;

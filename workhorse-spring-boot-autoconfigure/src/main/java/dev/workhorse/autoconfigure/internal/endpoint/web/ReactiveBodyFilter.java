@@ -106,7 +106,7 @@ final class ReactiveBodyFilter implements WebFilter {
 			public MultiValueMap<String, String> getQueryParams() {
 				MultiValueMap<String, String> parameters = new LinkedMultiValueMap<>();
 				parameters.addAll(super.getQueryParams());
-				SearchHeaders.asParameters(getHeaders()::getFirst).forEach(parameters::add);
+				parameters.addAll(SearchHeaders.asParameters(getHeaders()::getOrEmpty));
 				return parameters;
 			}
 

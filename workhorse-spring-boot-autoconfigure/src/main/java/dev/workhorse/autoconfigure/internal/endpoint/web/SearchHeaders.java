@@ -2,11 +2,12 @@ package dev.workhorse.autoconfigure.internal.endpoint.web;
 
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Function;
 
-import org.jspecify.annotations.Nullable;
+import org.springframework.util.LinkedMultiValueMap;
+import org.springframework.util.MultiValueMap;
 
 /**
  * Reads the search criteria that the page sends as URL-encoded headers. They may be keys,
@@ -23,14 +24,10 @@ final class SearchHeaders {
 	/**
 	 * Return the query parameters that a request's headers stand for.
 	 */
-	static Map<String, String> asParameters(Function<String, @Nullable String> headers) {
-		Map<String, String> parameters = new TreeMap<>();
-		PARAMETER_BY_HEADER.forEach((header, parameter) -> {
-			String value = headers.apply(header);
-			if (value != null) {
-				parameters.put(parameter, decode(value));
-			}
-		});
+	static MultiValueMap<String, String> asParameters(Function<String, List<String>> headers) {
+		MultiValueMap<String, String> parameters = new LinkedMultiValueMap<>();
+		PARAMETER_BY_HEADER.forEach((header, parameter) -> headers.apply(header)
+			.forEach((value) -> parameters.add(parameter, decode(value))));
 		return parameters;
 	}
 
