@@ -163,7 +163,7 @@ class KeyLimitsEndpointIntegrationTests {
 					override | "concurrencyKey":"acme","concurrency":2,"until":"" | 'until' is empty
 					override | "concurrencyKey":"acme","concurrencyPerKey":2 | 'concurrencyPerKey' is not supported
 					override | "concurrencyKey":" ","concurrency":2 | 'concurrencyKey' is empty
-					override | "concurrencyKey":null,"concurrency":2 | 'concurrencyKey' is required, unless you give 'keyOf'
+					override | "concurrencyKey":null,"concurrency":2 | 'concurrencyKey' is null; give it a value
 					override | "keyOf":"00000000-0000-0000-0000-000000000001","concurrency":2 | 'keyOf' must be the id of a job in the queue 'hooks'
 					reset | "concurrencyKey":"" | 'concurrencyKey' is empty
 					reset | "reason":"done" | unless you give 'keyOf' or 'overrideId'
