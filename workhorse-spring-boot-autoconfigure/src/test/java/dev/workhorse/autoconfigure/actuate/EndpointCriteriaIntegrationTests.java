@@ -69,6 +69,11 @@ class EndpointCriteriaIntegrationTests {
 	/** These select nothing, so a null counts as left out. */
 	private static final Set<String> NO_CRITERIA = Set.of("action", "by", "reason", "payload", "interrupt");
 
+	/** A node writes its statistics to other tables at any time. */
+	private static final List<String> TABLES_OF_ACTIONS = List.of("job", "job_run", "job_outcome", "job_event",
+			"job_wait", "checkpoint", "bulk_action", "queue_control", "queue_override", "part_pause", "key_limit",
+			"recurring_job", "subscription");
+
 	private static final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
 	@AutoClose
@@ -306,16 +311,11 @@ class EndpointCriteriaIntegrationTests {
 		return routes;
 	}
 
-	/**
-	 * Read all rows of both stores, except those that a node writes by itself.
-	 */
 	private static List<String> rows() {
 		List<String> rows = new ArrayList<>();
 		for (TestDatabase database : List.of(acme, globex)) {
 			JdbcTemplate jdbc = new JdbcTemplate(database.dataSource());
-			for (String table : jdbc.queryForList(
-					"select tablename from pg_tables where schemaname = 'workhorse' and tablename !~ 'node|maintenance|statistics|activity'",
-					String.class)) {
+			for (String table : TABLES_OF_ACTIONS) {
 				rows.addAll(jdbc.queryForList("select '%1$s ' || t::text from workhorse.%1$s t".formatted(table),
 						String.class));
 			}
