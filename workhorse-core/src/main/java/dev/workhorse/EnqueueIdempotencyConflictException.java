@@ -3,6 +3,7 @@ package dev.workhorse;
 import java.util.List;
 import java.util.UUID;
 
+import dev.workhorse.internal.api.PrintableText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,8 +12,6 @@ import org.jspecify.annotations.Nullable;
  * your other writes can still commit.
  */
 public class EnqueueIdempotencyConflictException extends WorkhorseException {
-
-	private static final long serialVersionUID = -3111308715148998197L;
 
 	/**
 	 * Maximum number of JSON pointers reported for the places where two payloads differ.

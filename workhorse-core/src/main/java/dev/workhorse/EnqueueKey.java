@@ -1,5 +1,7 @@
 package dev.workhorse;
 
+import dev.workhorse.internal.api.Bounds;
+import dev.workhorse.internal.api.PrintableText;
 import org.jspecify.annotations.Nullable;
 
 /**

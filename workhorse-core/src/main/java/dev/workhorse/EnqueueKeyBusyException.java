@@ -10,8 +10,6 @@ import java.time.Duration;
  */
 public class EnqueueKeyBusyException extends WorkhorseException {
 
-	private static final long serialVersionUID = 645219974673830585L;
-
 	/**
 	 * Create the exception.
 	 * @param keys a description of the keys for the message, which must not reveal their

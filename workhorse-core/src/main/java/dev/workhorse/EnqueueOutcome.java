@@ -1,5 +1,7 @@
 package dev.workhorse;
 
+import dev.workhorse.internal.api.Labeled;
+
 /**
  * The outcome of an enqueue request.
  */

@@ -1,5 +1,6 @@
 package dev.workhorse;
 
+import dev.workhorse.internal.api.PayloadType;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,8 +9,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JobStoreException extends WorkhorseException {
 
-	private static final long serialVersionUID = -5544941444108172551L;
-
 	/**
 	 * Create the exception.
 	 * @param message the problem and the next step

@@ -1,5 +1,7 @@
 package dev.workhorse;
 
+import dev.workhorse.internal.api.Labeled;
+
 /**
  * How a key treats repeated requests.
  */

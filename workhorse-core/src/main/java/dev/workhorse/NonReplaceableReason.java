@@ -1,5 +1,7 @@
 package dev.workhorse;
 
+import dev.workhorse.internal.api.Labeled;
+
 /**
  * Why a debounced request did not replace the previous one.
  */

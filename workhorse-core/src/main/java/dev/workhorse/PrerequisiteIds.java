@@ -7,6 +7,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
+import dev.workhorse.internal.api.Bounds;
+import dev.workhorse.internal.api.GivenOptions;
+import dev.workhorse.internal.api.JobField;
+
 /**
  * Adds the ids of prerequisite jobs to job options, and validates the ids and their
  * number.

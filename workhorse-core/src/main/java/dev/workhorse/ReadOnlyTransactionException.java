@@ -5,8 +5,6 @@ package dev.workhorse;
  */
 public class ReadOnlyTransactionException extends WorkhorseException {
 
-	private static final long serialVersionUID = 8479379918800652752L;
-
 	/**
 	 * Create the exception.
 	 * @param operation the attempted operation, for example {@code enqueue}

@@ -3,6 +3,8 @@ package dev.workhorse;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
+import dev.workhorse.internal.api.Bounds;
+
 /**
  * How long a failed job waits before its next attempt. Every policy has a text form,
  * which is what is stored and what {@code @JobHandler(retryPolicy = …)} takes:
@@ -63,7 +65,7 @@ public sealed interface RetryPolicy {
 
 	private static Duration parseDuration(String policy, String part) {
 		try {
-			return DurationText.parse("retryPolicy", part);
+			return Bounds.duration("retryPolicy", part);
 		}
 		catch (InvalidRequestException ex) {
 			throw invalid(policy);

@@ -2,6 +2,8 @@ package dev.workhorse;
 
 import java.time.Duration;
 
+import dev.workhorse.internal.api.Bounds;
+
 /**
  * Accepts one request per key in each window. Until the window is over, an equivalent
  * request gets the job of the first request, whatever that job's state. A different

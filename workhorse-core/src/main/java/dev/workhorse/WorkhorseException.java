@@ -8,8 +8,6 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class WorkhorseException extends RuntimeException {
 
-	private static final long serialVersionUID = 7926609422567967917L;
-
 	/**
 	 * Create an exception.
 	 * @param message what went wrong, and what to do about it

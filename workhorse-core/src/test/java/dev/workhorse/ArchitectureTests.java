@@ -48,15 +48,21 @@ class ArchitectureTests {
 	private static final DescribedPredicate<JavaClass> DEFAULT_CODEC = Predicates
 		.belongToAnyOf(Jackson2PayloadCodec.class);
 
+	/** Belongs to the API's classes, which call it and which it calls. */
+	private static final DescribedPredicate<JavaClass> INSIDE_OF_API = Predicates
+		.resideInAPackage("dev.workhorse.internal.api");
+
 	/** All code may report a set-up warning. */
 	private static final DescribedPredicate<JavaClass> INTERNALS = Predicates
 		.resideInAPackage("dev.workhorse.internal..")
-		.and(Predicates.resideOutsideOfPackage("dev.workhorse.internal.setup"));
+		.and(Predicates.resideOutsideOfPackage("dev.workhorse.internal.setup"))
+		.and(DescribedPredicate.not(INSIDE_OF_API));
 
 	@ArchTest
 	static final ArchRule packagesHaveNoCycles = slices().matching("dev.(**)")
 		.should()
 		.beFreeOfCycles()
+		.ignoreDependency(Predicates.resideOutsideOfPackage("dev.workhorse.internal.."), INSIDE_OF_API)
 		.ignoreDependency(DEFAULT_CODEC,
 				Predicates.resideInAnyPackage("dev.workhorse.payload.internal", "dev.workhorse.internal.storeddata"))
 		.allowEmptyShould(true);

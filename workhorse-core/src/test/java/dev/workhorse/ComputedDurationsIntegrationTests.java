@@ -17,6 +17,8 @@ import dev.workhorse.handler.EventMatch;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.WaitTimeoutException;
+import dev.workhorse.internal.api.Bounds;
+import dev.workhorse.internal.api.JobField;
 import dev.workhorse.internal.job.EnqueueSettings;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.internal.worker.claim.QueueSettings;

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import dev.workhorse.internal.api.PayloadType;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -33,7 +34,7 @@ class ConcurrencyKeyTests {
 	@ParameterizedTest
 	@MethodSource("payloads")
 	void memberIsFoundAndConvertedAsForAJobKey(Object payload, String key) {
-		assertThat(PayloadType.Internal.concurrencyKey(payload)).isEqualTo(key);
+		assertThat(PayloadType.concurrencyKey(payload)).isEqualTo(key);
 	}
 
 	static Stream<Arguments> mistakes() {
@@ -49,8 +50,7 @@ class ConcurrencyKeyTests {
 	@ParameterizedTest(name = "{1}")
 	@MethodSource("mistakes")
 	void mistakeIsNamedWithItsClass(Object payload, String message) {
-		assertThatExceptionOfType(InvalidRequestException.class)
-			.isThrownBy(() -> PayloadType.Internal.concurrencyKey(payload))
+		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> PayloadType.concurrencyKey(payload))
 			.withMessageContainingAll("@ConcurrencyKey", payload.getClass().getName(), message);
 	}
 
@@ -66,7 +66,7 @@ class ConcurrencyKeyTests {
 				return super.loadClassForOverriding(name);
 			}
 		};
-		assertThat(PayloadType.Internal.declaresConcurrencyKey(withoutPlan.loadClass(type.getName()))).isFalse();
+		assertThat(PayloadType.declaresConcurrencyKey(withoutPlan.loadClass(type.getName()))).isFalse();
 	}
 
 	record WithOptionalMember(Plan plan) {

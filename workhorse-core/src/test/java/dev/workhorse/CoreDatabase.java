@@ -11,7 +11,8 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.conductor.Conductor;
-import dev.workhorse.operations.Jobs;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.runtime.Workhorse;
@@ -158,8 +159,8 @@ public final class CoreDatabase implements BeforeEachCallback, AfterEachCallback
 		return builder().build().conductor();
 	}
 
-	public Jobs jobs() {
-		return builder().build().jobs();
+	public OperatorJobs jobs() {
+		return Internals.of(builder().build()).jobs();
 	}
 
 	/**

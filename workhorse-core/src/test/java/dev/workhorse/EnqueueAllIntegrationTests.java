@@ -10,6 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
+import dev.workhorse.internal.api.Bounds;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Race;

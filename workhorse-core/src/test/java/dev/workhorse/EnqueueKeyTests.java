@@ -2,6 +2,7 @@ package dev.workhorse;
 
 import java.time.Duration;
 
+import dev.workhorse.internal.api.Bounds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

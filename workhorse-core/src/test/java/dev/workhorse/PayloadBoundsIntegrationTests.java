@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.payload.PayloadCodec;
-import dev.workhorse.payload.PayloadTooDeepException;
+import dev.workhorse.payload.internal.PayloadTooDeepException;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.StatementCounter;
 import org.junit.jupiter.api.BeforeEach;

@@ -10,6 +10,8 @@ import dev.workhorse.conductor.InvokeOutcome;
 import dev.workhorse.conductor.InvokeRequest;
 import dev.workhorse.conductor.InvokeResult;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.operations.reports.StarterWiring;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.LiveKey;
@@ -127,27 +129,29 @@ class TypeQueuesIntegrationTests {
 		start(database.builder().handler(MAIL));
 		UUID job = this.node.queue().enqueue(new Mail("p"));
 		Polling.await("the mail").until(() -> this.node.jobs().find(job).orElseThrow().state() == JobState.SUCCEEDED);
-		assertThat(this.node.workerStatus().slots()).isEqualTo(20);
+		assertThat(Internals.of(this.node).workerStatus().slots()).isEqualTo(20);
 	}
 
 	@Test
 	void configuredQueueKeepsItsSettings() {
 		start(database.builder().manual().handler(MAIL).workOn("mail", 0));
-		assertThat(this.node.workerStatus().inFlight()).containsOnlyKeys("default");
+		assertThat(Internals.of(this.node).workerStatus().inFlight()).containsOnlyKeys("default");
 		start(database.builder().manual().handler(MAIL).workOn("mail", 2));
-		assertThat(this.node.workerStatus().slots()).isEqualTo(12);
+		assertThat(Internals.of(this.node).workerStatus().slots()).isEqualTo(12);
 	}
 
 	@Test
 	void placeholderIsResolvedOrNamed() {
 		HandlerDefinition sms = HandlerDefinition.of(Sms.class, (payload, job) -> null);
-		start(database.builder().manual().handler(sms).placeholders((text) -> text.replace("${sms.queue}", "texts")));
+		WorkhorseBuilder builder = database.builder().manual().handler(sms);
+		StarterWiring.of(builder).placeholders((text) -> text.replace("${sms.queue}", "texts"));
+		start(builder);
 		assertThat(queueOf(this.node.queue().enqueue(new Sms("q")))).isEqualTo("texts");
 		assertThatExceptionOfType(InvalidRequestException.class)
 			.isThrownBy(() -> start(database.builder().manual().handler(sms)))
 			.withMessageContainingAll("queue of @JobType on " + Sms.class.getName(), "resolvable");
-		assertThatExceptionOfType(InvalidRequestException.class)
-			.isThrownBy(() -> start(database.builder().manual().handler(sms).placeholders((text) -> "x".repeat(257))))
+		StarterWiring.of(builder).placeholders((text) -> "x".repeat(257));
+		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> start(builder))
 			.withMessageContainingAll("queue of @JobType", "256");
 	}
 

@@ -11,6 +11,7 @@ import dev.workhorse.conductor.InvokeOutcome;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.Subscription;
+import dev.workhorse.internal.api.PayloadType;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.runtime.Workhorse;
 import org.jspecify.annotations.Nullable;

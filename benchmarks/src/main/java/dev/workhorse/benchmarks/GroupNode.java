@@ -10,11 +10,11 @@ import java.util.stream.IntStream;
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.workhorse.Bounds;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.JobOptions;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.api.Bounds;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.observation.WorkhorseListener.AttemptEnded;
 import dev.workhorse.runtime.Workhorse;

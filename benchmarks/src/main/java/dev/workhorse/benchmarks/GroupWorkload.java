@@ -1,6 +1,6 @@
 package dev.workhorse.benchmarks;
 
-import dev.workhorse.Bounds;
+import dev.workhorse.internal.api.Bounds;
 import dev.workhorse.testsupport.ChildJvm;
 
 /**

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 
 import dev.workhorse.JobOptions;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.runtime.StoreStatus;
@@ -142,7 +143,7 @@ final class StoresWorkload implements Workload {
 	}
 
 	private double drain(BenchmarkDatabase database, Workhorse node, int jobs) throws InterruptedException {
-		List<String> schemas = (node.hasStores()) ? node.stores().stream().map(StoreStatus::name).toList()
+		List<String> schemas = (Internals.of(node).hasStores()) ? node.stores().stream().map(StoreStatus::name).toList()
 				: List.of("workhorse");
 		int each = jobs / schemas.size();
 		inEachStore(node, () -> node.jobs().pause(QUEUE, AUDIT));
@@ -154,7 +155,7 @@ final class StoresWorkload implements Workload {
 	}
 
 	private static void inEachStore(Workhorse node, Runnable work) {
-		if (!node.hasStores()) {
+		if (!Internals.of(node).hasStores()) {
 			work.run();
 		}
 		node.stores().forEach((store) -> node.inStore(store.name(), () -> {

@@ -8,13 +8,14 @@ import dev.workhorse.EnqueueKey;
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.key.KeySecret;
 import dev.workhorse.internal.key.KeySpace;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
 
 import org.springframework.core.io.ClassPathResource;
@@ -49,7 +50,7 @@ final class ViewsWorkload implements Workload {
 		List<String> tables = new ArrayList<>();
 		if (parts.contains("page")) {
 			tables.add(views(page, count, arguments.rounds()));
-			tables.add(bulkAction(workhorse.jobs()));
+			tables.add(bulkAction(Internals.of(workhorse).jobs()));
 		}
 		if (parts.contains("search")) {
 			tables.add(keyLookup(page, database, arguments));
@@ -81,7 +82,7 @@ final class ViewsWorkload implements Workload {
 		return table.toString();
 	}
 
-	private static String bulkAction(Jobs jobs) {
+	private static String bulkAction(OperatorJobs jobs) {
 		long start = System.nanoTime();
 		BulkProgress counted = jobs.prepareBulk(BulkAction.cancel(),
 				JobSearch.of(JobFilter.all().ofType("newsletter")));
@@ -99,7 +100,7 @@ final class ViewsWorkload implements Workload {
 				Figures.number((double) statements.blocks()), time(page::nameOldestJobByItsKey, arguments.rounds()));
 	}
 
-	private static void cancelATenth(Jobs jobs, BulkProgress counted) {
+	private static void cancelATenth(OperatorJobs jobs, BulkProgress counted) {
 		BulkProgress progress = counted;
 		while (!progress.isDone() && progress.applied() < counted.total() / 10) {
 			progress = jobs.proceedBulk(counted.id(), new Audit("benchmark", "wrong jobs"));

@@ -1,7 +1,7 @@
 package dev.workhorse.conductor;
 
-import dev.workhorse.Bounds;
 import dev.workhorse.EnqueueKey;
+import dev.workhorse.internal.api.Bounds;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package dev.workhorse.conductor;
 
-import dev.workhorse.Labeled;
+import dev.workhorse.internal.api.Labeled;
 
 /**
  * The outcome of a call to {@link Conductor#invokeWithResult}.

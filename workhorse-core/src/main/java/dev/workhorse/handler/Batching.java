@@ -2,8 +2,8 @@ package dev.workhorse.handler;
 
 import java.time.Duration;
 
-import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.api.Bounds;
 import org.jspecify.annotations.Nullable;
 
 /**

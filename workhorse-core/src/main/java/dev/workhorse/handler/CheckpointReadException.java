@@ -1,15 +1,13 @@
 package dev.workhorse.handler;
 
-import dev.workhorse.PrintableText;
 import dev.workhorse.WorkhorseException;
+import dev.workhorse.internal.api.PrintableText;
 
 /**
  * Thrown when a stored value, such as a checkpoint, can no longer be read as the type
  * that the handler asks for.
  */
 public class CheckpointReadException extends WorkhorseException {
-
-	private static final long serialVersionUID = -1331642206185951119L;
 
 	/**
 	 * Create the exception.

@@ -2,8 +2,8 @@ package dev.workhorse.handler;
 
 import java.util.UUID;
 
-import dev.workhorse.PrintableText;
 import dev.workhorse.WorkhorseException;
+import dev.workhorse.internal.api.PrintableText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  * exceptions. A child is not stopped when a wait for it times out.
  */
 public class ChildFailedException extends WorkhorseException {
-
-	private static final long serialVersionUID = 8018481333093340920L;
 
 	/** How the child ended. */
 	private final Child child;

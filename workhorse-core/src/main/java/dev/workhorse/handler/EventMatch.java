@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
-import dev.workhorse.Bounds;
+import dev.workhorse.internal.api.Bounds;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,7 +2,7 @@ package dev.workhorse.handler;
 
 import java.time.Duration;
 
-import dev.workhorse.Bounds;
+import dev.workhorse.internal.api.Bounds;
 import org.jspecify.annotations.Nullable;
 
 /**

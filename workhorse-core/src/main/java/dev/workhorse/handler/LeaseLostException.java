@@ -1,7 +1,7 @@
 package dev.workhorse.handler;
 
-import dev.workhorse.PrintableText;
 import dev.workhorse.WorkhorseException;
+import dev.workhorse.internal.api.PrintableText;
 
 /**
  * Thrown when a handler takes a step or emits an event after its attempt has lost its
@@ -9,8 +9,6 @@ import dev.workhorse.WorkhorseException;
  * has taken over, so the handler should end.
  */
 public class LeaseLostException extends WorkhorseException {
-
-	private static final long serialVersionUID = 1401894320910770753L;
 
 	/**
 	 * Create the exception.

@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 public class PermanentFailureException extends WorkhorseException {
 
-	private static final long serialVersionUID = -2727434257263943987L;
-
 	/**
 	 * Create the exception.
 	 * @param message why retrying is pointless

@@ -1,7 +1,7 @@
 package dev.workhorse.handler;
 
-import dev.workhorse.PrintableText;
 import dev.workhorse.WorkhorseException;
+import dev.workhorse.internal.api.PrintableText;
 
 /**
  * Thrown when a handler's steps do not match the stored ones: the handler reused a name
@@ -9,8 +9,6 @@ import dev.workhorse.WorkhorseException;
  * loop.
  */
 public class StepMismatchException extends WorkhorseException {
-
-	private static final long serialVersionUID = -3133415084728037798L;
 
 	/**
 	 * Create the exception.

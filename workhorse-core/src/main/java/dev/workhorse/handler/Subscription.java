@@ -10,9 +10,9 @@ import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.JobOptions;
+import dev.workhorse.internal.api.Bounds;
 
 /**
  * Selects the events that a handler subscribes to, and the parts of their payload that it

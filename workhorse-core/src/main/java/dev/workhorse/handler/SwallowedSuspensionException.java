@@ -1,7 +1,7 @@
 package dev.workhorse.handler;
 
-import dev.workhorse.PrintableText;
 import dev.workhorse.WorkhorseException;
+import dev.workhorse.internal.api.PrintableText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,8 +9,6 @@ import org.jspecify.annotations.Nullable;
  * The job is not retried.
  */
 public class SwallowedSuspensionException extends WorkhorseException {
-
-	private static final long serialVersionUID = -4212883399513622511L;
 
 	/**
 	 * Create the exception.

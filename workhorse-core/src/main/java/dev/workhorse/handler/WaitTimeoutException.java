@@ -1,15 +1,13 @@
 package dev.workhorse.handler;
 
-import dev.workhorse.PrintableText;
 import dev.workhorse.WorkhorseException;
+import dev.workhorse.internal.api.PrintableText;
 
 /**
  * Thrown to a handler when its wait for a child, event or signal has timed out. Every
  * later attempt gets the same exception.
  */
 public class WaitTimeoutException extends WorkhorseException {
-
-	private static final long serialVersionUID = 6045522304789550549L;
 
 	/** The name of the step that waited. */
 	private final String step;

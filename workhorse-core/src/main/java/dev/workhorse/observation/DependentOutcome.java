@@ -1,6 +1,6 @@
 package dev.workhorse.observation;
 
-import dev.workhorse.Labeled;
+import dev.workhorse.internal.api.Labeled;
 
 /**
  * How a job's wait for other jobs ended: for its prerequisites or, if it is the callback

@@ -1,6 +1,6 @@
 package dev.workhorse.observation;
 
-import dev.workhorse.Labeled;
+import dev.workhorse.internal.api.Labeled;
 
 /**
  * The outcome of a planned run of a recurring job, once that run has become due.

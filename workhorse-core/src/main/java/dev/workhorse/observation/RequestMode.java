@@ -1,6 +1,6 @@
 package dev.workhorse.observation;
 
-import dev.workhorse.Labeled;
+import dev.workhorse.internal.api.Labeled;
 
 /**
  * How an enqueue or invoke request uses its key.

@@ -1,7 +1,7 @@
 package dev.workhorse.operations;
 
-import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.api.Bounds;
 
 /**
  * The actor and the reason of a change. Both are kept with the change, for example in the

@@ -1,6 +1,6 @@
 package dev.workhorse.operations;
 
-import dev.workhorse.Labeled;
+import dev.workhorse.internal.api.Labeled;
 
 /**
  * The state of a job.

@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
  */
 public class NotADeadLetterException extends WorkhorseException {
 
-	private static final long serialVersionUID = 8887267802286519705L;
-
 	/** The newer job that has replaced the job, if any. */
 	private final @Nullable UUID newerJob;
 

@@ -60,7 +60,7 @@ public interface PartPause {
 	/**
 	 * Return whether counting stopped early, so that {@link #waitingJobs()} is a lower
 	 * bound.
-	 * @return whether the queue has more than {@link Jobs#COUNT_LIMIT} due jobs
+	 * @return whether the queue has more than 100,000 due jobs
 	 */
 	boolean isCapped();
 

@@ -5,8 +5,8 @@ package dev.workhorse.operations;
  *
  * @param queue the queue
  * @param state the state
- * @param jobs the number of jobs; counting stops at {@link Jobs#COUNT_LIMIT} for the
- * ready jobs of each queue, and for each other state
+ * @param jobs the number of jobs; counting stops at 100,000 for the ready jobs of each
+ * queue, and for each other state
  */
 public record QueueCount(String queue, JobState state, long jobs) {
 

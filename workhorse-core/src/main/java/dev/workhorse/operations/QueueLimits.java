@@ -3,8 +3,8 @@ package dev.workhorse.operations;
 import java.time.Duration;
 import java.util.Objects;
 
-import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.api.Bounds;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package dev.workhorse.operations;
 
-import dev.workhorse.Labeled;
+import dev.workhorse.internal.api.Labeled;
 
 /**
  * Why a dead letter cannot run again. Later versions may add constants.

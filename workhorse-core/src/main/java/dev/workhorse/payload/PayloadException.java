@@ -1,7 +1,7 @@
 package dev.workhorse.payload;
 
-import dev.workhorse.PrintableText;
 import dev.workhorse.WorkhorseException;
+import dev.workhorse.internal.api.PrintableText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,8 +9,6 @@ import org.jspecify.annotations.Nullable;
  * as the declared type.
  */
 public class PayloadException extends WorkhorseException {
-
-	private static final long serialVersionUID = 8180213668995835724L;
 
 	/** The part of the JSON that could not be read. */
 	private final String path;

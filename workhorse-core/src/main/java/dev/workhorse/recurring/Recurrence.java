@@ -8,11 +8,11 @@ import java.time.ZoneOffset;
 import java.util.Objects;
 import java.util.Optional;
 
-import dev.workhorse.Bounds;
-import dev.workhorse.GivenOptions;
 import dev.workhorse.InvalidRequestException;
-import dev.workhorse.JobField;
 import dev.workhorse.JobOptions;
+import dev.workhorse.internal.api.Bounds;
+import dev.workhorse.internal.api.GivenOptions;
+import dev.workhorse.internal.api.JobField;
 import org.jspecify.annotations.Nullable;
 
 /**

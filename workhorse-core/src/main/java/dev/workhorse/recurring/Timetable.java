@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 
-import dev.workhorse.Bounds;
+import dev.workhorse.internal.api.Bounds;
 import org.jspecify.annotations.Nullable;
 
 /**

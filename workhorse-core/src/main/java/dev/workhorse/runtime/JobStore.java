@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import javax.sql.DataSource;
 
 import dev.workhorse.InvalidRequestException;
-import dev.workhorse.PrintableText;
+import dev.workhorse.internal.api.PrintableText;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -31,9 +31,8 @@ import org.jspecify.annotations.Nullable;
 public interface JobStores {
 
 	/**
-	 * List the stores. Called at startup, every ten seconds, when a call names an unknown
-	 * store, and by {@link Workhorse#refreshStores()}. If it fails, the stores stay as
-	 * they are.
+	 * List the stores. Called at startup, every ten seconds, and when a call names an
+	 * unknown store. If it fails, the stores stay as they are.
 	 * @return the stores, with the same {@code DataSource} instances on each call
 	 */
 	Collection<JobStore> all();

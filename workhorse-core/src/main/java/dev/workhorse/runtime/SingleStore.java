@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
+import dev.workhorse.internal.view.WorkerStatus;
 import dev.workhorse.internal.worker.NodeWorker;
 
 /**

@@ -4,15 +4,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import dev.workhorse.JobField;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.api.JobField;
 import dev.workhorse.internal.job.TypeDefaults;
 import dev.workhorse.internal.maintenance.UnservedQueues;
 import dev.workhorse.internal.recurring.MovedSchedules;
 import dev.workhorse.internal.schema.OversizedIndexes;
 import dev.workhorse.internal.setup.SetupWarnings;
+import dev.workhorse.internal.view.WorkerNode;
 import dev.workhorse.internal.worker.NodeWorker;
-import dev.workhorse.operations.WorkerNode;
 import dev.workhorse.recurring.Recurrence;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

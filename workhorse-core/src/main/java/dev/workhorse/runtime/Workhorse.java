@@ -18,11 +18,18 @@ import dev.workhorse.conductor.Conductor;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.operations.reports.StarterWiring;
+import dev.workhorse.internal.operations.reports.StoreReports;
+import dev.workhorse.internal.operations.start.JobStarts;
 import dev.workhorse.internal.release.Release;
 import dev.workhorse.internal.schema.JobSchema;
 import dev.workhorse.internal.setup.FirstMinute;
+import dev.workhorse.internal.setup.LocalNode;
 import dev.workhorse.internal.setup.NodeSetups;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.view.OperatorJobs;
+import dev.workhorse.internal.view.OperatorWorkflows;
+import dev.workhorse.internal.view.WorkerStatus;
 import dev.workhorse.internal.worker.NodeParts;
 import dev.workhorse.internal.worker.NodeWorker;
 import dev.workhorse.internal.worker.WorkerSettings;
@@ -47,6 +54,7 @@ public final class Workhorse {
 
 	static {
 		Internals.register((workhorse) -> ((Workhorse) workhorse).internals);
+		StarterWiring.register((builder) -> ((WorkhorseBuilder) builder).wiring);
 	}
 
 	private final Stores stores;
@@ -62,11 +70,11 @@ public final class Workhorse {
 	 */
 	private final Conductor conductor;
 
-	private final Jobs jobs;
+	private final OperatorJobs jobs;
 
 	private final RecurringJobs recurringJobs;
 
-	private final Workflows workflows;
+	private final OperatorWorkflows workflows;
 
 	private final Function<Collection<HandlerDefinition>, WorkerSettings> workerSettingsForHandlers;
 
@@ -88,20 +96,16 @@ public final class Workhorse {
 		StoreSettings settings = new StoreSettings(configuration);
 		this.stores = (settings.stores != null) ? new DeclaredStores(settings.stores, settings)
 				: new SingleStore(settings);
-		NodeSetups nodeSetups = new NodeSetups(settings.warnings, settings.listenerTypeByQueue,
-				() -> this.stores.current().listNodeSetups());
-		this.internals = new Internals(nodeSetups, () -> this.stores.current().reports(),
-				() -> this.stores.current().jobStarts(),
-				new ConfiguredNode(settings, this.stores, () -> this.startedWorker));
+		this.internals = new NodeInternals(settings);
 		this.firstMinute = settings.firstMinute;
 		this.workerSettingsForHandlers = configuration.workerSettingsForHandlers();
 		this.handlers = configuration.directlyAddedHandlers();
 		this.allHandlers = configuration.allHandlers();
 		this.queue = routeToCurrentStore(Queue.class, StoreRuntime::queue);
 		this.conductor = routeToCurrentStore(Conductor.class, StoreRuntime::conductor);
-		this.jobs = routeToCurrentStore(Jobs.class, StoreRuntime::jobs);
+		this.jobs = routeToCurrentStore(OperatorJobs.class, StoreRuntime::jobs);
 		this.recurringJobs = routeToCurrentStore(RecurringJobs.class, StoreRuntime::recurringJobs);
-		this.workflows = routeToCurrentStore(Workflows.class, StoreRuntime::workflows);
+		this.workflows = routeToCurrentStore(OperatorWorkflows.class, StoreRuntime::workflows);
 	}
 
 	private <T> T routeToCurrentStore(Class<T> api, Function<StoreRuntime, T> part) {
@@ -136,15 +140,6 @@ public final class Workhorse {
 	 */
 	public static TransactionExecutionListener transactionListener() {
 		return CallerTransaction.listener();
-	}
-
-	/**
-	 * Return whether a call on this thread would join an open transaction on the job
-	 * database. Otherwise, each call commits by itself.
-	 * @return whether calls join a transaction
-	 */
-	public boolean joinsTransaction() {
-		return this.stores.current().joinsTransaction();
 	}
 
 	/**
@@ -249,22 +244,8 @@ public final class Workhorse {
 
 	/**
 	 * Stop claiming jobs, let handlers finish within the grace period, and release the
-	 * remaining jobs without counting an attempt. Callers can still enqueue jobs and wait
-	 * for their results until {@link #stop}. Does nothing if not started.
-	 * @param grace how long handlers may still run
-	 */
-	public void stopWorker(Duration grace) {
-		synchronized (this.lifecycleLock) {
-			if (isRunning()) {
-				this.stores.stopWorker(grace);
-				this.workerStopped = true;
-			}
-		}
-	}
-
-	/**
-	 * {@linkplain #stopWorker Stop the worker}, end the waits for results, and stop
-	 * notifying other nodes. Does nothing if not started.
+	 * remaining jobs without counting an attempt. Then end the waits for results, and
+	 * stop notifying other nodes. Does nothing if not started.
 	 * @param grace how long handlers may still run
 	 */
 	public void stop(Duration grace) {
@@ -280,63 +261,11 @@ public final class Workhorse {
 	}
 
 	/**
-	 * Whether this instance was started, and neither it nor its worker has been stopped
-	 * since.
-	 * @return whether it runs
-	 */
-	public boolean isRunning() {
-		return this.startedWorker != null && !this.workerStopped;
-	}
-
-	/**
-	 * The status of this node's worker. Returns immediately, even during a stop.
-	 * @return the status
-	 */
-	public WorkerStatus workerStatus() {
-		return this.stores.workerStatus(this.handlers.keySet());
-	}
-
-	/**
-	 * Return the status of this node's worker in one of the declared {@link JobStores}.
-	 * @param store the name of the store
-	 * @return the status, without the jobs of other stores
-	 * @throws dev.workhorse.JobStoreException if there is no such store
-	 */
-	public WorkerStatus workerStatus(String store) {
-		return declaredStores().runtimeOf(store).workerStatus(this.handlers.keySet());
-	}
-
-	/**
-	 * Name the store that calls on this thread use.
-	 * @return the name; empty without a tenant or without {@link JobStores}
-	 */
-	public Optional<String> currentStore() {
-		return (this.stores instanceof DeclaredStores declared) ? declared.currentName() : Optional.empty();
-	}
-
-	/**
-	 * Find the background loops of this node that have been failing for several seconds,
-	 * such as {@code maintenance} or {@code result-recorder}. They keep retrying.
-	 * @return the last error of each by its name; empty if all of them work
-	 */
-	public Map<String, String> failingLoops() {
-		return this.stores.failingLoops();
-	}
-
-	/**
-	 * Return whether the application declares {@link JobStores}.
-	 * @return whether calls need a current store
-	 */
-	public boolean hasStores() {
-		return this.stores instanceof DeclaredStores;
-	}
-
-	/**
 	 * List the declared stores without accessing a database.
 	 * @return their state on this node, sorted by name; empty without {@link JobStores}
 	 */
 	public List<StoreStatus> stores() {
-		return (hasStores()) ? declaredStores().statuses() : List.of();
+		return (this.internals.hasStores()) ? declaredStores().statuses() : List.of();
 	}
 
 	/**
@@ -353,15 +282,6 @@ public final class Workhorse {
 	}
 
 	/**
-	 * Apply changes of {@link JobStores#all()} to this node now. Waits until removed
-	 * stores have stopped, and up to ten seconds for new ones to start. Handlers of a
-	 * removed store get 20 seconds to finish; its tables and jobs stay.
-	 */
-	public void refreshStores() {
-		declaredStores().refresh(isRunning());
-	}
-
-	/**
 	 * Return the internal parts of the current store, so that tests can run its loops
 	 * step by step.
 	 */
@@ -375,6 +295,101 @@ public final class Workhorse {
 		}
 		throw new JobStoreException("This application has a single job store; declare a JobStores bean to have several",
 				null);
+	}
+
+	private final class NodeInternals extends Internals {
+
+		private final NodeSetups nodeSetups;
+
+		private final LocalNode localNode;
+
+		NodeInternals(StoreSettings settings) {
+			Stores stores = Workhorse.this.stores;
+			this.nodeSetups = new NodeSetups(settings.warnings, settings.listenerTypeByQueue,
+					() -> stores.current().listNodeSetups());
+			this.localNode = new ConfiguredNode(settings, stores, () -> Workhorse.this.startedWorker);
+		}
+
+		@Override
+		public OperatorJobs jobs() {
+			return Workhorse.this.jobs;
+		}
+
+		@Override
+		public OperatorWorkflows workflows() {
+			return Workhorse.this.workflows;
+		}
+
+		@Override
+		public StoreReports reports() {
+			return Workhorse.this.stores.current().reports();
+		}
+
+		@Override
+		public JobStarts jobStarts() {
+			return Workhorse.this.stores.current().jobStarts();
+		}
+
+		@Override
+		public NodeSetups nodeSetups() {
+			return this.nodeSetups;
+		}
+
+		@Override
+		public LocalNode localNode() {
+			return this.localNode;
+		}
+
+		@Override
+		public boolean joinsTransaction() {
+			return Workhorse.this.stores.current().joinsTransaction();
+		}
+
+		@Override
+		public boolean isRunning() {
+			return Workhorse.this.startedWorker != null && !Workhorse.this.workerStopped;
+		}
+
+		@Override
+		public void stopWorker(Duration grace) {
+			synchronized (Workhorse.this.lifecycleLock) {
+				if (isRunning()) {
+					Workhorse.this.stores.stopWorker(grace);
+					Workhorse.this.workerStopped = true;
+				}
+			}
+		}
+
+		@Override
+		public WorkerStatus workerStatus() {
+			return Workhorse.this.stores.workerStatus(Workhorse.this.handlers.keySet());
+		}
+
+		@Override
+		public WorkerStatus workerStatus(String store) {
+			return declaredStores().runtimeOf(store).workerStatus(Workhorse.this.handlers.keySet());
+		}
+
+		@Override
+		public Map<String, String> failingLoops() {
+			return Workhorse.this.stores.failingLoops();
+		}
+
+		@Override
+		public boolean hasStores() {
+			return Workhorse.this.stores instanceof DeclaredStores;
+		}
+
+		@Override
+		public Optional<String> currentStore() {
+			return (hasStores()) ? declaredStores().currentName() : Optional.empty();
+		}
+
+		@Override
+		public void refreshStores() {
+			declaredStores().refresh(isRunning());
+		}
+
 	}
 
 }

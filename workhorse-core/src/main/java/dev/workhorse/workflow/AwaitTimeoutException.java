@@ -10,8 +10,6 @@ import dev.workhorse.WorkhorseException;
  */
 public class AwaitTimeoutException extends WorkhorseException {
 
-	private static final long serialVersionUID = -840723623695010476L;
-
 	/** The awaited job. */
 	private final UUID jobId;
 

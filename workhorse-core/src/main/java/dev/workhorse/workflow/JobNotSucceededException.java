@@ -2,8 +2,8 @@ package dev.workhorse.workflow;
 
 import java.util.UUID;
 
-import dev.workhorse.PrintableText;
 import dev.workhorse.WorkhorseException;
+import dev.workhorse.internal.api.PrintableText;
 import dev.workhorse.operations.JobState;
 import org.jspecify.annotations.Nullable;
 
@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
  * erased (deleted together with the job's other data, on request).
  */
 public class JobNotSucceededException extends WorkhorseException {
-
-	private static final long serialVersionUID = -5941665683690548000L;
 
 	/** The id of the awaited job that did not succeed. */
 	private final UUID jobId;

@@ -1,6 +1,6 @@
 package dev.workhorse.workflow;
 
-import dev.workhorse.Labeled;
+import dev.workhorse.internal.api.Labeled;
 
 /**
  * How a job depends on a prerequisite.

@@ -11,7 +11,7 @@ public interface WorkflowSummary {
 	/**
 	 * Return the job that represents this workflow in a list: the oldest waiting job that
 	 * no other job waits for, such as the final job of a group or the topmost parent.
-	 * Pass its id to {@link Workflows#graph}.
+	 * Pass its id to {@link dev.workhorse.operations.JobSearch#inWorkflowOf}.
 	 * @return the job that the workflow is named after
 	 */
 	WorkflowJob job();

@@ -7,11 +7,11 @@ import java.util.concurrent.locks.LockSupport;
 
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.WorkhorseBuilder;
 
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -130,7 +130,7 @@ final class AbortTraffic implements Traffic {
 	}
 
 	private static void abortAndRelease(Caller caller) {
-		Jobs jobs = caller.jobs();
+		OperatorJobs jobs = caller.jobs();
 		jobs.completeBulk(jobs.prepareBulk(BulkAction.abort(), JobSearch.of(JobFilter.all().inQueue(KIND))).id(),
 				AUDIT);
 		jobs.lingeringHandlers()

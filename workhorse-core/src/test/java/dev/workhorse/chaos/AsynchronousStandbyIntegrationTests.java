@@ -14,6 +14,7 @@ import dev.workhorse.EnqueueOutcome;
 import dev.workhorse.EnqueueResult;
 import dev.workhorse.Invariants;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
@@ -90,7 +91,8 @@ class AsynchronousStandbyIntegrationTests {
 
 				Polling.await("second run beside the first").until(() -> this.longRuns.get() == 2);
 				this.longEnds[0].countDown();
-				Polling.await("first run is over").until(() -> node.workerStatus().inFlight().get("default") == 1);
+				Polling.await("first run is over")
+					.until(() -> Internals.of(node).workerStatus().inFlight().get("default") == 1);
 				assertThat(node.jobs().find(running).orElseThrow().state()).isEqualTo(JobState.RUNNING);
 				this.longEnds[1].countDown();
 				assertThat(await(node, running, JobState.SUCCEEDED)).returns("1", JobDetails::result);

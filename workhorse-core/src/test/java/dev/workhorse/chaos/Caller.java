@@ -14,13 +14,14 @@ import javax.sql.DataSource;
 import dev.workhorse.Queue;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.internal.operations.bulk.SteppedCount;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.OperatorJobs;
+import dev.workhorse.internal.view.OperatorWorkflows;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.JobSearch;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.workflow.Workflows;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
@@ -68,12 +69,12 @@ final class Caller {
 		return this.workhorse.conductor();
 	}
 
-	Workflows workflows() {
-		return this.workhorse.workflows();
+	OperatorWorkflows workflows() {
+		return Internals.of(this.workhorse).workflows();
 	}
 
-	Jobs jobs() {
-		return this.workhorse.jobs();
+	OperatorJobs jobs() {
+		return Internals.of(this.workhorse).jobs();
 	}
 
 	/** Count a bulk action in one call, or in steps as the page does. */

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.internal.liveness.LostSessions;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
@@ -81,7 +82,7 @@ public final class ChaosWorker {
 		}));
 		Polling.await("started").until(() -> isStarted(self.get()));
 		checkSessionsOften(self.get());
-		Polling.await("working").until(() -> self.get().workerStatus().working());
+		Polling.await("working").until(() -> Internals.of(self.get()).workerStatus().working());
 		System.out.println("working");
 		if (args.length > 4) {
 			startOnSmallPool(args[0], node, new FullPoolTraffic(Path.of(args[4])));
@@ -124,7 +125,7 @@ public final class ChaosWorker {
 				throw ex;
 			}
 		}
-		return node.isRunning();
+		return Internals.of(node).isRunning();
 	}
 
 	/**

@@ -19,6 +19,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Invariants;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
@@ -198,7 +199,7 @@ class UnwritableDatabaseIntegrationTests {
 				accepted.add(Polling.await("an answer").until(() -> accept(node), (id) -> id != null));
 				assertThat(accepted).allSatisfy((job) -> assertThat(await(node, job)).returns(1, JobDetails::attempt));
 				assertThat(this.begun).hasValue(4);
-				Polling.await("the node works").until(() -> node.workerStatus().working());
+				Polling.await("the node works").until(() -> Internals.of(node).workerStatus().working());
 				Invariants.check(pool);
 			}
 			finally {

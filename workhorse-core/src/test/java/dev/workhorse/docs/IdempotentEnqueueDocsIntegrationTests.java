@@ -15,6 +15,7 @@ import dev.workhorse.Idempotency;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.Queue;
 import dev.workhorse.RetryPolicy;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.LiveKey;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
@@ -159,7 +160,7 @@ class IdempotentEnqueueDocsIntegrationTests {
 	void keyIsOnlyShownAsAPreview() {
 		this.queue.enqueue("charge", null,
 				EnqueueOptions.idempotency(Idempotency.key("tok_live_0123456789abcdef").scope("payments")));
-		List<LiveKey> keys = workhorse.jobs().liveKeys(100);
+		List<LiveKey> keys = Internals.of(workhorse).jobs().liveKeys(100);
 		assertThat(keys).filteredOn((key) -> key.scope().equals("payments"))
 			.singleElement()
 			.satisfies((key) -> assertThat(key.preview()).isEqualTo("tok_…ef"));

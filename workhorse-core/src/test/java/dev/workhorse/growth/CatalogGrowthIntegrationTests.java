@@ -1,8 +1,8 @@
 package dev.workhorse.growth;
 
-import dev.workhorse.operations.JobCatalog;
-import dev.workhorse.operations.JobFilter;
-import dev.workhorse.operations.JobSearch;
+import dev.workhorse.internal.api.SearchCriteria;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.JobCatalog;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.Tag;
@@ -31,12 +31,12 @@ class CatalogGrowthIntegrationTests extends AbstractGrowthTests {
 	}
 
 	private long[] measure() {
-		JobCatalog catalog = this.node.jobs().catalog();
-		JobSearch rare = JobSearch.of(JobFilter.all().ofType("rare"));
+		JobCatalog catalog = Internals.of(this.node).jobs().catalog();
+		SearchCriteria rare = SearchCriteria.ALL.ofType("rare");
 		return new long[] {
-				blocks(() -> assertThat(catalog.count(JobSearch.all()).in(JobState.READY).isCapped()).isTrue()),
+				blocks(() -> assertThat(catalog.count(SearchCriteria.ALL).in(JobState.READY).isCapped()).isTrue()),
 				blocks(() -> assertThat(catalog.count(rare).in(JobState.FAILED).isCapped()).isTrue()),
-				blocks(() -> assertThat(catalog.searchFolded(JobSearch.all(), null, 50).hits()).hasSize(1)),
+				blocks(() -> assertThat(catalog.searchFolded(SearchCriteria.ALL, null, 50).hits()).hasSize(1)),
 				blocks(() -> assertThat(catalog.suggestions().types().items()).contains("tick")) };
 	}
 

@@ -16,6 +16,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.maintenance.Review;
 import dev.workhorse.internal.operations.attention.IssueLog;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Loops;
@@ -90,7 +91,7 @@ class IdleNodeIntegrationTests {
 				.build();
 			node.start();
 			try {
-				Polling.await("listening").until(() -> node.workerStatus().listening());
+				Polling.await("listening").until(() -> Internals.of(node).workerStatus().listening());
 				// only then is the key secret checked, and has a result been stored
 				UUID job = node.queue().enqueue("work", 1, EnqueueOptions.idempotencyKey("key"));
 				Polling.await("the job has succeeded")
@@ -139,7 +140,7 @@ class IdleNodeIntegrationTests {
 			.lease(HOUR)
 			.maintenanceInterval(HOUR)
 			.handler(handler));
-		Polling.await("listening").until(() -> node.workerStatus().listening());
+		Polling.await("listening").until(() -> Internals.of(node).workerStatus().listening());
 		// Like maintenance, they run once a minute. The budget of a minute has their
 		// work.
 		Loops.of(node).loop(IssueLog.class).stop();

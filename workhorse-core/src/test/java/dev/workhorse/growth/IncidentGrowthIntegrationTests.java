@@ -8,6 +8,7 @@ import java.util.function.IntToLongFunction;
 
 import dev.workhorse.internal.operations.bulk.BulkSlices;
 import dev.workhorse.internal.operations.bulk.SteppedCount;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
@@ -85,8 +86,8 @@ class IncidentGrowthIntegrationTests extends AbstractGrowthTests {
 
 	@Test
 	void pageOfLettersCostsTheSameHoweverFewMatch() {
-		assertFlatWhenWarm(Step.DISMISS, "blocks of a page without a match", (size) -> blocks(() -> SteppedCount
-			.begin(this.node, BulkAction.dismiss(), new DeadLetterFilter(null, null, "a.Rare", null, null))));
+		assertFlatWhenWarm(Step.DISMISS, "blocks of a page without a match", (size) -> blocks(
+				() -> SteppedCount.begin(this.node, BulkAction.dismiss(), DeadLetterFilter.all().withError("a.Rare"))));
 	}
 
 	@Test
@@ -99,8 +100,9 @@ class IncidentGrowthIntegrationTests extends AbstractGrowthTests {
 					select ?, n, 0, gen_random_uuid(), 0 from generate_series(1, ?) as n""", action, size + 1);
 			sql("update workhorse.bulk_action set total = ? where id = ?", size + 1, action);
 			BulkSlices.setJobsPerSlice(size);
-			this.node.jobs().proceedBulk(action, AUDIT);
-			return blocks(() -> assertThat(this.node.jobs().proceedBulk(action, AUDIT).isDone()).isTrue());
+			Internals.of(this.node).jobs().proceedBulk(action, AUDIT);
+			return blocks(
+					() -> assertThat(Internals.of(this.node).jobs().proceedBulk(action, AUDIT).isDone()).isTrue());
 		});
 	}
 
@@ -147,7 +149,10 @@ class IncidentGrowthIntegrationTests extends AbstractGrowthTests {
 
 	private SteppedCount begin(Step step) {
 		JobSearch retrying = JobSearch.of(JobFilter.all().ofType("work")).retrying().withError(ERROR);
-		DeadLetterFilter group = new DeadLetterFilter(null, "work", ERROR, null, Instant.now());
+		DeadLetterFilter group = DeadLetterFilter.all()
+			.ofType("work")
+			.withError(ERROR)
+			.failedBetween(Instant.EPOCH, Instant.now());
 		return switch (step) {
 			case RETRY_ALL_NOW -> SteppedCount.begin(this.node, BulkAction.runNow(), retrying);
 			case CANCEL -> SteppedCount.begin(this.node, BulkAction.cancel(), retrying);

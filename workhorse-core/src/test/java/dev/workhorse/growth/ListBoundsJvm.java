@@ -8,10 +8,11 @@ import java.util.stream.IntStream;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.internal.json.HeapShare;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.SentSignal;
 import dev.workhorse.operations.JobDetails.AttemptError;
 import dev.workhorse.operations.Page;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.workflow.SentSignal;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -52,7 +53,7 @@ public final class ListBoundsJvm {
 		List<String> senders = new ArrayList<>();
 		String next = null;
 		do {
-			Page<SentSignal> page = this.client.workflows().sentSignals(job, next, 1_000);
+			Page<SentSignal> page = Internals.of(this.client).workflows().sentSignals(job, next, 1_000);
 			assertThat(page.items().size()).isLessThanOrEqualTo(HeapShare.MAX_PAGE_BYTES / 65_000 + 1);
 			page.items().forEach((signal) -> senders.add(signal.by()));
 			next = page.next();

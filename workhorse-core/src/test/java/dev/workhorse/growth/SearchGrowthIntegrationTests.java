@@ -2,6 +2,8 @@ package dev.workhorse.growth;
 
 import java.util.List;
 
+import dev.workhorse.internal.api.SearchCriteria;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
@@ -59,7 +61,7 @@ class SearchGrowthIntegrationTests extends AbstractGrowthTests {
 	}
 
 	private SearchStep step(JobSearch search) {
-		return this.node.jobs().catalog().searchFolded(search, null, 50);
+		return Internals.of(this.node).jobs().catalog().searchFolded(SearchCriteria.of(search), null, 50);
 	}
 
 	private long rowsSoFar() {

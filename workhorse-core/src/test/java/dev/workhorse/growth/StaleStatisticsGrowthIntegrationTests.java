@@ -7,6 +7,8 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 import dev.workhorse.handler.ChildOptions;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.internal.worker.poll.EventDispatcher;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
@@ -14,7 +16,6 @@ import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -75,7 +76,7 @@ class StaleStatisticsGrowthIntegrationTests extends AbstractGrowthTests {
 			sql("vacuum analyze workhorse.job, workhorse.job_run, workhorse.job_outcome");
 			sql("set enable_seqscan = on; set enable_bitmapscan = on");
 			try {
-				Jobs jobs = this.node.jobs();
+				OperatorJobs jobs = Internals.of(this.node).jobs();
 				Runnable lists = () -> {
 					assertThat(jobs.deadLetters(DeadLetterFilter.all(), null, 10).items()).hasSize(1);
 					assertThat(jobs.list(JobFilter.all().in(JobState.READY), null, 10).items()).hasSize(1);
@@ -98,7 +99,7 @@ class StaleStatisticsGrowthIntegrationTests extends AbstractGrowthTests {
 		sql("delete from workhorse.job_run; delete from workhorse.job_outcome; delete from workhorse.job");
 		sql("analyze workhorse.job, workhorse.job_run, workhorse.job_outcome");
 		seedFailedAndScheduledJobs(1_000);
-		Jobs jobs = this.node.jobs();
+		OperatorJobs jobs = Internals.of(this.node).jobs();
 		sql("set enable_seqscan = on; set enable_bitmapscan = on; set plan_cache_mode = auto");
 		try {
 			assertThat(blocks(() -> jobs.deadLetters(DeadLetterFilter.all().ofType("later"), null, 10)))
@@ -154,7 +155,7 @@ class StaleStatisticsGrowthIntegrationTests extends AbstractGrowthTests {
 		analyzePlainJobs();
 		fillPartialIndexes(size);
 		UUID child = failChildAndParent();
-		Jobs jobs = this.node.jobs();
+		OperatorJobs jobs = Internals.of(this.node).jobs();
 		UUID single = this.node.queue().enqueue("work", "");
 		JobSearch other = JobSearch.all().among(List.of(this.node.queue().enqueue("work", "")));
 		UUID bulk = jobs.prepareBulk(BulkAction.cancel(), other).id();

@@ -10,6 +10,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.internal.worker.poll.JobPromoter;
 import dev.workhorse.observation.WorkhorseListener;
@@ -83,7 +84,7 @@ class StatementBudgetIntegrationTests {
 			.handler(HandlerDefinition.of("slow", Integer.class, (payload, context) -> block())));
 		for (int begun = 3; begun <= 12; begun++) {
 			awaitSlowHandlers(node, begun);
-			assertThat(node.workerStatus().inFlight().getOrDefault("slow", 0)).isLessThanOrEqualTo(3);
+			assertThat(Internals.of(node).workerStatus().inFlight().getOrDefault("slow", 0)).isLessThanOrEqualTo(3);
 			this.end.release();
 		}
 		this.end.release(2);
@@ -98,7 +99,7 @@ class StatementBudgetIntegrationTests {
 			.pollInterval(Duration.ofMinutes(1))
 			.workOn("calm", 5)
 			.handler(HandlerDefinition.of("single", Integer.class, (payload, context) -> null)));
-		Polling.await("listening").until(() -> node.workerStatus().listening());
+		Polling.await("listening").until(() -> Internals.of(node).workerStatus().listening());
 		this.nodes.pollAndClaim();
 		int ofTheStart = claims(counter);
 		for (int i = 0; i < jobs; i++) {
@@ -155,7 +156,7 @@ class StatementBudgetIntegrationTests {
 			.workOn("one", 5)
 			.workOn("two", 5)
 			.handler(HandlerDefinition.of("idle", Integer.class, (payload, context) -> null)));
-		Polling.await("listening").until(() -> idle.workerStatus().listening());
+		Polling.await("listening").until(() -> Internals.of(idle).workerStatus().listening());
 		Polling.await("the statements of the start are over")
 			.until(() -> Collections.frequency(
 					counter.sql().stream().map(StatementBudgetIntegrationTests::kind).toList(), "promotion") >= 2);

@@ -7,9 +7,10 @@ import java.util.UUID;
 
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.DeadLetterFilter;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.Tag;
@@ -47,7 +48,7 @@ class StoredJobsGrowthIntegrationTests extends AbstractGrowthTests {
 			throw new IllegalStateException("The provider is down");
 		});
 		seed(size);
-		Jobs jobs = this.node.jobs();
+		OperatorJobs jobs = Internals.of(this.node).jobs();
 		DeadLetterFilter all = DeadLetterFilter.all();
 		UUID failing = this.node.queue().enqueue("work", "");
 		UUID parent = this.node.queue().enqueue("work", "parent");

@@ -2,6 +2,8 @@ package dev.workhorse.growth;
 
 import java.util.UUID;
 
+import dev.workhorse.internal.api.SearchCriteria;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobFilter;
@@ -50,7 +52,7 @@ class ViewsGrowthIntegrationTests extends AbstractGrowthTests {
 		// Holds look up each open member of a group, up to their own bound.
 		long holds = blocks(() -> this.node.jobs().diagnose(group));
 		assertBudget(1, 18, holds,
-				() -> assertThat(this.node.workflows().graph(group).orElseThrow().nodes())
+				() -> assertThat(Internals.of(this.node).workflows().graph(group).orElseThrow().nodes())
 					.extracting((node) -> node.parts().get(0).jobs())
 					.containsExactly((long) SIZE, 1L));
 		assertBudget(4, 26, 0, () -> this.node.jobs().search(JobSearch.all().inWorkflowOf(group), null, 10));
@@ -64,7 +66,7 @@ class ViewsGrowthIntegrationTests extends AbstractGrowthTests {
 		seedOutcomes("succeeded", "null", "true");
 		sql("insert into workhorse.job_outcome (job_id, state, attempt, finished_at) values (?, 'succeeded', 1, now())",
 				parent);
-		assertBudget(1, 18, 0, () -> this.node.workflows().graph(parent));
+		assertBudget(1, 18, 0, () -> Internals.of(this.node).workflows().graph(parent));
 	}
 
 	@Test
@@ -110,7 +112,7 @@ class ViewsGrowthIntegrationTests extends AbstractGrowthTests {
 	void issuesJudgeOnlyTheFirstRetryingMembersOfAStuckGroup() {
 		seedGroup(0);
 		seedRuns(1, "true");
-		long errors = blocks(() -> this.node.jobs().retryingByError());
+		long errors = blocks(() -> Internals.of(this.node).jobs().retryingByError());
 		assertBudget(4, 13, errors, () -> assertThat(this.node.jobs().issues().items()).extracting(Issue::kind)
 			.contains("stuck-workflows"));
 	}
@@ -120,13 +122,13 @@ class ViewsGrowthIntegrationTests extends AbstractGrowthTests {
 		seedRuns(0, "true");
 		JobSearch search = JobSearch.of(JobFilter.all().ofType("work"));
 		long scan = blocks(() -> this.node.jobs().search(search, null, 1));
-		assertBudget(0.5, 5, scan, () -> this.node.jobs().catalog().count(search));
+		assertBudget(0.5, 5, scan, () -> Internals.of(this.node).jobs().catalog().count(SearchCriteria.of(search)));
 	}
 
 	@Test
 	void groupsOfDeadLettersReadEachErrorOnce() {
 		seedOutcomes("failed", LONG_ERROR, "true");
-		assertBudget(6, 9, 0, () -> this.node.jobs().deadLettersByError(DeadLetterFilter.all()));
+		assertBudget(6, 9, 0, () -> Internals.of(this.node).jobs().deadLettersByError(DeadLetterFilter.all()));
 		assertBudget(6, 9, 0, () -> this.node.jobs().issues());
 	}
 
@@ -142,7 +144,7 @@ class ViewsGrowthIntegrationTests extends AbstractGrowthTests {
 		sql("""
 				insert into workhorse.job_event (job_id, at, kind, attempt, details)
 				select id, now(), 'attempt-failed', 1, %s from workhorse.job""".formatted(LONG_ERROR));
-		assertBudget(8.5, 8.5, 0, () -> this.node.jobs().retryingByError());
+		assertBudget(8.5, 8.5, 0, () -> Internals.of(this.node).jobs().retryingByError());
 	}
 
 	@Test

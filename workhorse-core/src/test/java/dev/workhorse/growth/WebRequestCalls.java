@@ -17,6 +17,10 @@ import dev.workhorse.conductor.EmitOptions;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.internal.api.SearchCriteria;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.OperatorJobs;
+import dev.workhorse.internal.view.OperatorWorkflows;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
@@ -25,7 +29,6 @@ import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.JobSummary;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.LiveKey;
 import dev.workhorse.operations.Page;
 import dev.workhorse.operations.QueuePart;
@@ -35,7 +38,6 @@ import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.workflow.Workflows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -54,7 +56,7 @@ final class WebRequestCalls {
 
 	private final Workhorse node;
 
-	private final Jobs jobs;
+	private final OperatorJobs jobs;
 
 	private final String id;
 
@@ -66,7 +68,7 @@ final class WebRequestCalls {
 
 	WebRequestCalls(Workhorse node, String id, BiConsumer<String, Runnable> meter) {
 		this.node = node;
-		this.jobs = node.jobs();
+		this.jobs = Internals.of(node).jobs();
 		this.id = id;
 		this.meter = meter;
 		this.tagged = EnqueueOptions.defaults().tags(id).concurrencyKey(id).priority(1);
@@ -100,7 +102,7 @@ final class WebRequestCalls {
 		findByTag(this.byTag.in(JobState.SUCCEEDED), succeeded);
 		findByTag(this.byTag.in(JobState.FAILED), failed);
 		findByTag(this.byTag.in(JobState.RUNNING));
-		call("count by tag", () -> this.jobs.catalog().count(JobSearch.of(this.byTag)));
+		call("count by tag", () -> this.jobs.catalog().count(SearchCriteria.of(JobSearch.of(this.byTag))));
 		changeByTag(BulkAction.rescheduleTo(Instant.now().plus(DAY).plus(DAY)));
 		changeByTag(BulkAction.runNow());
 		changeByTag(BulkAction.cancel());
@@ -195,7 +197,7 @@ final class WebRequestCalls {
 	}
 
 	private void workflows() {
-		Workflows workflows = this.node.workflows();
+		OperatorWorkflows workflows = Internals.of(this.node).workflows();
 		UUID done = run("result");
 		assertThat(call("steps", () -> this.jobs.steps(done))).hasSize(1);
 		assertThat(call("await", () -> workflows.await(done, String.class, Duration.ofMinutes(1)))).isEqualTo("result");

@@ -2,7 +2,8 @@ package dev.workhorse.model;
 
 import java.util.List;
 
-import dev.workhorse.operations.Jobs;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.OperatorJobs;
 
 /** An operator finds a handler that has outlasted its attempt, and frees its place. */
 final class Lingering {
@@ -21,7 +22,7 @@ final class Lingering {
 		public Runnable send(World world) {
 			Claim claim = world.handler(this.handler);
 			Step.assume(lingers(claim));
-			Jobs jobs = world.api().jobs();
+			OperatorJobs jobs = Internals.of(world.api()).jobs();
 			boolean listed = jobs.lingeringHandlers().stream().anyMatch((each) -> each.jobId().equals(claim.job.id));
 			boolean freed = jobs.releaseLingeringHandlers(claim.job.id, World.AUDIT);
 			return () -> {

@@ -5,6 +5,7 @@ import java.util.Set;
 
 import dev.workhorse.JobOptions;
 import dev.workhorse.RetryPolicy;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 
@@ -47,7 +48,8 @@ final class Node {
 		}
 		this.workhorse = builder.build();
 		this.worker = new SteppedWorker(this.workhorse);
-		world.configured.keySet().forEach((queue) -> this.worker.readOverride(queue, this.workhorse.jobs()));
+		world.configured.keySet()
+			.forEach((queue) -> this.worker.readOverride(queue, Internals.of(this.workhorse).jobs()));
 		world.ownLimits.onForgotten();
 		this.aliveUntil = world.now + Time.minutes(LEASE_MINUTES);
 	}

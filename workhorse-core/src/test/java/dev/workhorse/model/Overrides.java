@@ -3,6 +3,7 @@ package dev.workhorse.model;
 import java.time.Duration;
 import java.util.List;
 
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.QueueLimits;
 
 /** Operators override and reset the limits of a queue while its handlers run. */
@@ -23,7 +24,7 @@ final class Overrides {
 		world.queues.put(queue, kind);
 		world.limits.onRateChange();
 		world.ownLimits.onForgotten();
-		world.nodes.forEach((node) -> node.worker.readOverride(queue, world.api().jobs()));
+		world.nodes.forEach((node) -> node.worker.readOverride(queue, Internals.of(world.api()).jobs()));
 	}
 
 	record Change(String queue, int total, int rate) implements Step {

@@ -9,6 +9,8 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Idempotency;
 import dev.workhorse.StoredState;
 import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.internal.view.DeadLetterGroup;
+import dev.workhorse.internal.view.OperatorJobs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -25,7 +27,7 @@ class FindJobsIntegrationTests {
 
 	private final String type = database.unique("find");
 
-	private final Jobs jobs = database.jobs();
+	private final OperatorJobs jobs = database.jobs();
 
 	@Test
 	void tagIsFoundBehindAnyNumberOfYoungerJobs() {

@@ -7,12 +7,13 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
 
-import dev.workhorse.Bounds;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Idempotency;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.Queue;
+import dev.workhorse.internal.api.Bounds;
+import dev.workhorse.internal.view.OperatorJobs;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ class JobListsIntegrationTests {
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.create();
 
-	private final Jobs jobs = database.jobs();
+	private final OperatorJobs jobs = database.jobs();
 
 	private final Queue queue = database.queue();
 

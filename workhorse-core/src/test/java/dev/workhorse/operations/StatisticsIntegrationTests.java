@@ -12,6 +12,11 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.DeadLetterCount;
+import dev.workhorse.internal.view.JobStatistics;
+import dev.workhorse.internal.view.OperatorJobs;
+import dev.workhorse.internal.view.UnhandledType;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.DatabaseClock;
@@ -36,7 +41,7 @@ class StatisticsIntegrationTests {
 
 	private final Queue queue = this.database.queue();
 
-	private final Jobs jobs = this.database.jobs();
+	private final OperatorJobs jobs = this.database.jobs();
 
 	@Test
 	void countJobsKeysAndWhatWaitsLongest() {
@@ -79,7 +84,7 @@ class StatisticsIntegrationTests {
 				.containsExactly(new DeadLetterCount("default", "fails", 2));
 			Loops.of(node).heartbeat();
 			assertThat(this.jobs.statistics(Duration.ZERO).nodes()).isOne();
-			assertThat(node.workerStatus().freeSlots()).containsOnlyKeys("default");
+			assertThat(Internals.of(node).workerStatus().freeSlots()).containsOnlyKeys("default");
 			this.jobs.pause("default", AUDIT);
 			this.jobs.redrive(first, "again", AUDIT);
 			assertThat(this.jobs.statistics(Duration.ZERO).deadLetters())
@@ -109,7 +114,7 @@ class StatisticsIntegrationTests {
 
 	@Test
 	void areTakenOnceForAllNodesUntilTheyAreTooOld() {
-		Jobs other = this.database.jobs();
+		OperatorJobs other = this.database.jobs();
 		JobStatistics taken = this.jobs.statistics(MINUTE);
 		this.queue.enqueue("a", 1);
 		assertThat(other.statistics(MINUTE)).isEqualTo(taken);

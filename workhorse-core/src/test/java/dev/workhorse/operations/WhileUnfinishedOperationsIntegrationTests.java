@@ -18,6 +18,7 @@ import dev.workhorse.Queue;
 import dev.workhorse.StoredState;
 import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.maintenance.RetentionSettings;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.KeyExplanation.Forecast;
 import dev.workhorse.testsupport.StatementCounter;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +46,7 @@ class WhileUnfinishedOperationsIntegrationTests {
 
 	private final Queue queue = database.queue();
 
-	private final Jobs jobs = database.jobs();
+	private final OperatorJobs jobs = database.jobs();
 
 	@ParameterizedTest
 	@CsvSource({ "retry, false", "redrive, false", "retry, true", "redrive, true" })

@@ -2,7 +2,8 @@ package dev.workhorse.racing;
 
 import java.util.List;
 
-import dev.workhorse.operations.PausedQueue;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.PausedQueue;
 import dev.workhorse.racing.Change.Kind;
 import dev.workhorse.racing.Feature.Move;
 
@@ -27,7 +28,7 @@ final class Pauses implements Feature {
 
 	@Override
 	public void unblock(Caller caller) {
-		caller.node()
+		Internals.of(caller.node())
 			.jobs()
 			.pausedQueues()
 			.stream()

@@ -3,7 +3,6 @@ package dev.workhorse.recurring;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.List;
 import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
@@ -134,7 +133,7 @@ class RecurringJobsIntegrationTests {
 	}
 
 	@Test
-	void thoseThatFailOrAreLateAreFound() {
+	void scheduleIsUnsuccessfulFromItsFirstFailedRunUntilOneSucceeds() {
 		clock.freezeAt(NOON);
 		this.recurringJobs.put("troubled", "work", null, HOURLY);
 		for (int hour = 1; hour <= 3; hour++) {
@@ -142,21 +141,12 @@ class RecurringJobsIntegrationTests {
 			this.dispatchers.run();
 			this.dispatchers.end(this.dispatchers.last("troubled"), (hour == 1) ? "succeeded" : "failed");
 		}
-		assertThat(troubled()).doesNotContain("troubled");
 		clock.advance(Duration.ofHours(1));
 		this.dispatchers.run();
 		clock.advance(Duration.ofSeconds(1));
-		assertThat(troubled()).contains("troubled");
 		assertThat(find("troubled").unsuccessfulSince()).isEqualTo(NOON.plus(Duration.ofHours(2)));
 		this.dispatchers.end(this.dispatchers.last("troubled"), "succeeded");
 		assertThat(find("troubled").unsuccessfulSince()).isNull();
-		assertThat(troubled()).doesNotContain("troubled");
-		clock.advance(Duration.ofMinutes(62));
-		assertThat(troubled()).contains("troubled");
-	}
-
-	private List<String> troubled() {
-		return this.recurringJobs.findTroubled(1_000).stream().map(RecurringJob::name).toList();
 	}
 
 	@Test

@@ -9,13 +9,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.DeadLetter;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.JobStep;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.DatabaseClock;
@@ -217,7 +218,7 @@ class ReleasedDataIntegrationTests {
 	}
 
 	private void assertJobsAreReadable(ReleasedDump dump) {
-		Jobs jobs = this.node.jobs();
+		OperatorJobs jobs = Internals.of(this.node).jobs();
 		assertThat(this.storedJobs).allSatisfy((id) -> assertThat(jobs.timeline(id)).isNotEmpty())
 			.extracting((id) -> job(id).state())
 			.contains(JobState.values());

@@ -5,18 +5,19 @@ import java.util.UUID;
 import java.util.function.Function;
 
 import dev.workhorse.EnqueueIdempotencyConflictException;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.OperatorJobs;
+import dev.workhorse.internal.view.OperatorWorkflows;
+import dev.workhorse.internal.view.QueueTuning;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.FailedAttempt;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueueLimits;
-import dev.workhorse.operations.QueueTuning;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.workflow.LinkedJob;
 import dev.workhorse.workflow.SignalOutcome;
 import dev.workhorse.workflow.SignalWait;
-import dev.workhorse.workflow.Workflows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -38,7 +39,7 @@ final class Version2Checks {
 	}
 
 	void assertReadable() {
-		Workflows workflows = this.node.workflows();
+		OperatorWorkflows workflows = Internals.of(this.node).workflows();
 		assertThat(List.of("group", "dependent", "approving")).map(this::job)
 			.extracting(JobDetails::state)
 			.containsOnly(JobState.WAITING);
@@ -47,7 +48,7 @@ final class Version2Checks {
 			.containsExactlyInAnyOrder(id("echo"), id("long"));
 		assertThat(workflows.prerequisites(id("group"))).extracting(LinkedJob::state)
 			.containsExactlyInAnyOrder(JobState.SUCCEEDED, JobState.WAITING, JobState.RUNNING, JobState.RUNNING);
-		Jobs jobs = this.node.jobs();
+		OperatorJobs jobs = Internals.of(this.node).jobs();
 		assertThat(job("dismissed").isDismissed()).isTrue();
 		assertThat(jobs.diagnose(id("dismissed")).orElseThrow().failedAttempts().items()).flatMap(FailedAttempt::log)
 			.singleElement()

@@ -7,9 +7,10 @@ import java.util.TreeMap;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import dev.workhorse.KeyOrigin;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.internal.api.KeyOrigin;
+import dev.workhorse.internal.operations.reports.StarterWiring;
 import dev.workhorse.runtime.WorkhorseBuilder;
 
 import org.springframework.core.ParameterizedTypeReference;
@@ -47,7 +48,8 @@ final class Version2Handlers {
 		}));
 		builder.handler(HandlerDefinition.of("shapes", new ParameterizedTypeReference<List<Shape>>() {
 		}, (shapes, job) -> shapes.toString()));
-		return builder.keyOrigins((key) -> (key.value().equals("addressed")) ? new Path("/orders/7") : null);
+		StarterWiring.of(builder).keyOrigins((key) -> (key.value().equals("addressed")) ? new Path("/orders/7") : null);
+		return builder;
 	}
 
 	private record Path(String resource) implements KeyOrigin {

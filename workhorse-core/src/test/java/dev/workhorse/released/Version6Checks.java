@@ -3,12 +3,13 @@ package dev.workhorse.released;
 import java.util.UUID;
 import java.util.function.Function;
 
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.operations.start.StartResult;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,13 +23,13 @@ final class Version6Checks {
 
 	private final Workhorse node;
 
-	private final Jobs jobs;
+	private final OperatorJobs jobs;
 
 	private final Function<String, UUID> answers;
 
 	Version6Checks(Workhorse node, Function<String, UUID> answers) {
 		this.node = node;
-		this.jobs = node.jobs();
+		this.jobs = Internals.of(node).jobs();
 		this.answers = answers;
 	}
 

@@ -4,10 +4,11 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
 
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.operations.start.StartResult;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobDetails;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.PartPause;
 import dev.workhorse.operations.TimelineEntry;
 import dev.workhorse.runtime.Workhorse;
@@ -24,13 +25,13 @@ final class Version7Checks {
 
 	private final Workhorse node;
 
-	private final Jobs jobs;
+	private final OperatorJobs jobs;
 
 	private final Function<String, UUID> answers;
 
 	Version7Checks(Workhorse node, Function<String, UUID> answers) {
 		this.node = node;
-		this.jobs = node.jobs();
+		this.jobs = Internals.of(node).jobs();
 		this.answers = answers;
 	}
 

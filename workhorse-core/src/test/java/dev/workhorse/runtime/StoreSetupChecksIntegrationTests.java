@@ -12,6 +12,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.Subscription;
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.maintenance.Maintenance;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.operations.Audit;
@@ -215,7 +216,7 @@ class StoreSetupChecksIntegrationTests {
 
 	private Workhorse start(UnaryOperator<WorkhorseBuilder> settings) {
 		Workhorse node = this.nodes.start(settings);
-		if (node.workerStatus().enabled()) {
+		if (Internals.of(node).workerStatus().enabled()) {
 			Loops.of(node).heartbeat();
 		}
 		return node;

@@ -7,6 +7,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.testsupport.Polling;
@@ -35,8 +36,8 @@ class WorkhorseBuilderIntegrationTests {
 				UUID job = workhorse.queue().enqueue("known", "x");
 				Polling.await("the job ran")
 					.until(() -> workhorse.jobs().find(job).orElseThrow().state() == JobState.SUCCEEDED);
-				assertThat(workhorse.workerStatus().types()).containsExactly("known");
-				assertThat(workhorse.workerStatus().inFlight()).containsOnlyKeys("default");
+				assertThat(Internals.of(workhorse).workerStatus().types()).containsExactly("known");
+				assertThat(Internals.of(workhorse).workerStatus().inFlight()).containsOnlyKeys("default");
 				assertThat(told).containsExactly("before");
 			}
 			finally {

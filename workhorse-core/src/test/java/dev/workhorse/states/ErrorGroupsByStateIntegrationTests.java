@@ -8,11 +8,11 @@ import java.util.function.UnaryOperator;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.RetryLaterException;
-import dev.workhorse.operations.DeadLetterCount;
+import dev.workhorse.internal.view.DeadLetterCount;
+import dev.workhorse.internal.view.ErrorGroup;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.DeadLetterFilter;
-import dev.workhorse.operations.ErrorGroup;
 import dev.workhorse.operations.JobDetails;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -48,7 +48,7 @@ class ErrorGroupsByStateIntegrationTests {
 				List.of();
 		};
 		situation.arrange(this.scene);
-		Jobs jobs = this.scene.jobs;
+		OperatorJobs jobs = this.scene.jobs;
 		assertThat(jobs.retryingByError().items()).extracting(ErrorGroup::errorType).isEqualTo(expected);
 		assertThat(jobs.countRetrying(Duration.ZERO)).isEqualTo((expected.isEmpty()) ? Map.of() : Map.of("mail", 1L));
 		assertThat(jobs.countAwaitingRetry()).isEqualTo((expected.isEmpty()) ? Map.of() : Map.of("default", 1L));
@@ -76,7 +76,7 @@ class ErrorGroupsByStateIntegrationTests {
 
 	private void assertCounted(JobDetails job, boolean expected) {
 		DeadLetterFilter ofType = DeadLetterFilter.all().ofType(job.type());
-		Jobs jobs = this.scene.jobs;
+		OperatorJobs jobs = this.scene.jobs;
 		assertThat(jobs.deadLettersByError(ofType).items()).extracting(ErrorGroup::latestJob)
 			.isEqualTo((expected) ? List.of(job.id()) : List.of());
 		assertThat(jobs.deadLetterGroups(ofType)).hasSize((expected) ? 1 : 0);

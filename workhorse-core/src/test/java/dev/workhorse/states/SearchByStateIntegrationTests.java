@@ -7,9 +7,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.internal.api.SearchCriteria;
+import dev.workhorse.internal.view.JobCatalog;
 import dev.workhorse.operations.DeadLetter;
 import dev.workhorse.operations.DeadLetterFilter;
-import dev.workhorse.operations.JobCatalog;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
@@ -70,7 +71,7 @@ class SearchByStateIntegrationTests {
 		situation.arrange(this.scene);
 		// The first is counted from the indexes of the states, the second from a step.
 		for (JobSearch search : List.of(JobSearch.all(), JobSearch.all().activeFrom(Instant.EPOCH))) {
-			JobCatalog.Counts counts = this.scene.jobs.catalog().count(search);
+			JobCatalog.Counts counts = this.scene.jobs.catalog().count(SearchCriteria.of(search));
 			assertCounts(counts.all(), JobSearch.all());
 			assertCounts(counts.waitingToRun(), JobSearch.all().waitingToRun());
 			assertCounts(counts.retrying(), JobSearch.all().retrying());

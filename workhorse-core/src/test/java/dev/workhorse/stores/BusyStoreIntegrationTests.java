@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.wakeup.SteadyFlow;
 import dev.workhorse.runtime.JobStore;
 import dev.workhorse.runtime.Workhorse;
@@ -79,7 +80,8 @@ class BusyStoreIntegrationTests {
 					(job, context) -> this.ran.add(this.tenants.current() + " " + job)))
 			.build());
 		for (String store : STORES) {
-			Polling.await("listening").until(() -> node.inStore(store, () -> node.workerStatus().listening()));
+			Polling.await("listening")
+				.until(() -> node.inStore(store, () -> Internals.of(node).workerStatus().listening()));
 		}
 	}
 

@@ -34,16 +34,19 @@ import dev.workhorse.conductor.Conductor;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.Subscription;
+import dev.workhorse.internal.api.SearchCriteria;
 import dev.workhorse.internal.maintenance.Review;
 import dev.workhorse.internal.operations.attention.NextStep;
 import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.operations.reports.StarterWiring;
 import dev.workhorse.internal.schema.JobSchema;
 import dev.workhorse.internal.setup.SetupWarnings;
+import dev.workhorse.internal.view.JobCatalog;
+import dev.workhorse.internal.view.WorkerNode;
 import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.internal.worker.poll.JobPromoter;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
-import dev.workhorse.operations.JobCatalog;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobHistory;
 import dev.workhorse.operations.JobSearch;
@@ -55,7 +58,6 @@ import dev.workhorse.operations.QueueLimits;
 import dev.workhorse.operations.QueuePart;
 import dev.workhorse.operations.SearchHit;
 import dev.workhorse.operations.SearchStep;
-import dev.workhorse.operations.WorkerNode;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.JobStore;
 import dev.workhorse.runtime.Loops;
@@ -131,7 +133,8 @@ class SeveralStoresIntegrationTests {
 		node.inStore("c", () -> node.queue().enqueue(this.type, "job"));
 		Supplier<Long> successes = () -> {
 			Loops.of(node).heartbeat();
-			WorkerNode worker = node.jobs()
+			WorkerNode worker = Internals.of(node)
+				.jobs()
 				.workers()
 				.stream()
 				.filter((each) -> each.types().contains(this.type))
@@ -215,10 +218,11 @@ class SeveralStoresIntegrationTests {
 	@Test
 	void catalogThatIsKeptInAFieldFollowsTheCurrentStore() {
 		Workhorse node = start(this.tenants.builder().manual().handler(this.handler));
-		JobCatalog catalog = node.jobs().catalog();
+		JobCatalog catalog = Internals.of(node).jobs().catalog();
 		JobSearch search = JobSearch.of(JobFilter.all().ofType(this.type));
 		node.inStore("c", () -> node.run(node.queue().enqueue(this.type, "x")));
-		assertThat(List.of("a", "b", "c")).map((store) -> node.inStore(store, () -> catalog.count(search).all().jobs()))
+		assertThat(List.of("a", "b", "c"))
+			.map((store) -> node.inStore(store, () -> catalog.count(SearchCriteria.of(search)).all().jobs()))
 			.containsExactly(0L, 0L, 1L);
 	}
 
@@ -329,18 +333,20 @@ class SeveralStoresIntegrationTests {
 	void storesComeAndGo() {
 		JobStore store = this.tenants.stores.remove("b");
 		List<HikariDataSource> pools = new ArrayList<>();
-		Workhorse node = start(this.tenants.builder().handler(this.handler).workerPools((source) -> {
+		WorkhorseBuilder builder = this.tenants.builder().handler(this.handler);
+		StarterWiring.of(builder).workerPools((source) -> {
 			if (!source.equals(second.dataSource())) {
 				return source;
 			}
 			pools.add(0, second.database().newDataSource((config) -> config.setMaximumPoolSize(3)));
 			return pools.get(0);
-		}));
+		});
+		Workhorse node = start(builder);
 		this.tenants.stores.put("b", store);
 		enqueue(node, "b");
 		awaitRuns("job in b");
 		this.tenants.stores.remove("b");
-		node.refreshStores();
+		Internals.of(node).refreshStores();
 		assertThat(pools).singleElement().matches(HikariDataSource::isClosed);
 		assertThat(second.jobs().workers()).noneMatch(WorkerNode::alive);
 		assertThatExceptionOfType(JobStoreException.class).isThrownBy(() -> enqueue(node, "b"));
@@ -365,7 +371,9 @@ class SeveralStoresIntegrationTests {
 			}
 
 		}
-		Workhorse node = start(this.tenants.builder().workerPools(Pool::new));
+		WorkhorseBuilder builder = this.tenants.builder();
+		StarterWiring.of(builder).workerPools(Pool::new);
+		Workhorse node = start(builder);
 		CompletableFuture<UUID> job = closing.thenApply((none) -> enqueue(node, "b"));
 		node.stop(Duration.ZERO);
 		assertThat(job).isDone();
@@ -410,7 +418,7 @@ class SeveralStoresIntegrationTests {
 		awaitRuns("job in shop");
 		assertThatExceptionOfType(JobStoreException.class).isThrownBy(() -> enqueue(node, "agency"))
 			.withMessageContaining("[job]");
-		assertThat(node.workerStatus().working()).isTrue();
+		assertThat(Internals.of(node).workerStatus().working()).isTrue();
 	}
 
 	@Test
@@ -449,7 +457,7 @@ class SeveralStoresIntegrationTests {
 			.withMessageContaining("both in schema");
 		this.tenants.stores.put("twin",
 				JobStore.named("twin").inDatabase(new DelegatingDataSource(second.dataSource())));
-		node.refreshStores();
+		Internals.of(node).refreshStores();
 		assertThatExceptionOfType(JobStoreException.class).isThrownBy(() -> enqueue(node, "twin"))
 			.withMessageContaining("both in schema");
 	}
@@ -463,7 +471,7 @@ class SeveralStoresIntegrationTests {
 		this.tenants.stores.put("c", added);
 		this.tenants.stores.put("exact repeat", added);
 		this.tenants.stores.remove("b");
-		node.refreshStores();
+		Internals.of(node).refreshStores();
 		assertThat(node.stores()).extracting(StoreStatus::name).containsExactly("a", "c", "twin");
 		assertThat(node.stores().get(2).problem()).contains("both in schema");
 		assertThat(first.jobs().find(enqueue(node, "a"))).isPresent();
@@ -493,7 +501,7 @@ class SeveralStoresIntegrationTests {
 			.extracting(StoreStatus::name)
 			.containsExactly("b", "c", "twin");
 		this.tenants.stores.keySet().removeAll(List.of("twin", "same name"));
-		node.refreshStores();
+		Internals.of(node).refreshStores();
 		assertThat(node.stores()).map(StoreStatus::toString).containsExactly("a: working", "b: working", "c: working");
 	}
 
@@ -527,7 +535,7 @@ class SeveralStoresIntegrationTests {
 		try (Connection blocker = second.database().newConnection(); Statement statement = blocker.createStatement()) {
 			statement.execute("begin; lock table workhorse.key_secret");
 			this.tenants.stores.put("b", added);
-			assertThat(node.workerStatus("b").working()).isFalse();
+			assertThat(Internals.of(node).workerStatus("b").working()).isFalse();
 			assertThat(node.stores().get(1).isStarting()).isTrue();
 			assertThat(node.stores().get(1).problem()).isNull();
 		}
@@ -617,7 +625,7 @@ class SeveralStoresIntegrationTests {
 		awaitRuns("b", "b");
 		node.inStore("a", () -> node.queue().enqueueAll(backlog));
 		awaitRuns("b", "b", "a");
-		assertThat(node.workerStatus().inFlight()).containsEntry(queue, 3);
+		assertThat(Internals.of(node).workerStatus().inFlight()).containsEntry(queue, 3);
 	}
 
 	@Test
@@ -633,7 +641,7 @@ class SeveralStoresIntegrationTests {
 		enqueue(node, "b");
 		awaitRuns("began");
 		this.tenants.stores.remove("b");
-		CompletableFuture<Void> refresh = CompletableFuture.runAsync(node::refreshStores);
+		CompletableFuture<Void> refresh = CompletableFuture.runAsync(Internals.of(node)::refreshStores);
 		Polling.await("the removal").until(() -> node.stores().size() == 2);
 		assertThatExceptionOfType(JobStoreException.class).isThrownBy(() -> enqueue(node, "b"));
 		removed.countDown();
@@ -729,7 +737,7 @@ class SeveralStoresIntegrationTests {
 
 	private static Loops rest(Workhorse node, String store, Duration minWait, Duration maxWait) {
 		// Only a jump of the clock lets a store rest before its node listens.
-		Polling.await("the node to listen").until(() -> node.workerStatus(store).listening());
+		Polling.await("the node to listen").until(() -> Internals.of(node).workerStatus(store).listening());
 		Loops loops = node.inStore(store, () -> Loops.of(node));
 		Polling.await("the store to rest").untilAsserted(() -> {
 			loops.advance(Duration.ofSeconds(5));

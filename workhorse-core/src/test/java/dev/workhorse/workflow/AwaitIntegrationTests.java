@@ -20,6 +20,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
@@ -215,7 +216,7 @@ class AwaitIntegrationTests {
 		try {
 			UUID later = node.queue().enqueue("divide", 2, EnqueueOptions.defaults().delay(HOUR));
 			CompletableFuture<Quotient> result = node.workflows().awaitAsync(later, Quotient.class, HOUR);
-			node.stopWorker(Duration.ZERO);
+			Internals.of(node).stopWorker(Duration.ZERO);
 			node.jobs().runNow(later, AUDIT);
 			this.worker.run(later);
 			assertThat(result).succeedsWithin(Polling.TIMEOUT).isEqualTo(new Quotient(30));

@@ -2,10 +2,11 @@ package dev.workhorse.autoconfigure;
 
 import dev.workhorse.autoconfigure.internal.handler.JobHandlerBeans;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.setup.NodeSetups;
 import dev.workhorse.internal.setup.SetupWarning;
 import dev.workhorse.internal.setup.SetupWarnings;
-import dev.workhorse.runtime.WorkerStatus;
+import dev.workhorse.internal.view.WorkerStatus;
 import dev.workhorse.runtime.Workhorse;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -35,7 +36,7 @@ final class HandlerSetupChecks {
 
 	void warnOfUnregisteredBeans(Workhorse workhorse) {
 		for (String name : this.beanFactory.getBeanNamesForType(HandlerDefinition.class, false, false)) {
-			if (workhorse.isRunning() && isForgotten(name, workhorse.workerStatus())) {
+			if (Internals.of(workhorse).isRunning() && isForgotten(name, Internals.of(workhorse).workerStatus())) {
 				this.warnings.report(SetupWarning.UNREGISTERED_HANDLER,
 						"Bean '{}' is a HandlerDefinition that nothing registers, so this node does not run its jobs. "
 								+ "Add: @Bean WorkhorseCustomizer register(@Qualifier(\"{}\") HandlerDefinition handler) "

@@ -47,12 +47,12 @@ final class WorkhorseLifecycle implements SmartLifecycle, DisposableBean {
 	// spring.lifecycle.timeout-per-shutdown-phase does not cut the grace period short.
 	@Override
 	public void stop() {
-		this.workhorse.stopWorker(this.shutdownGrace);
+		Internals.of(this.workhorse).stopWorker(this.shutdownGrace);
 	}
 
 	@Override
 	public boolean isRunning() {
-		return this.workhorse.isRunning();
+		return Internals.of(this.workhorse).isRunning();
 	}
 
 	// If the startup fails halfway, Spring destroys the beans without calling stop(), so

@@ -4,6 +4,7 @@ import java.lang.reflect.Type;
 
 import dev.workhorse.WorkhorseException;
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.runtime.Workhorse;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,7 @@ final class WorkhorseSchemaInitializer implements InitializingBean {
 
 	@Override
 	public void afterPropertiesSet() {
-		if (this.workhorse.hasStores()) {
+		if (Internals.of(this.workhorse).hasStores()) {
 			// With several job stores, prepare no schema here, because the list of stores
 			// may itself come from a database table. Each store prepares its schema when
 			// it starts or is first used.

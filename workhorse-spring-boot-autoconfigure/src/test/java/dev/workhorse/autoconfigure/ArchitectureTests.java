@@ -32,6 +32,7 @@ class ArchitectureTests {
 	 * The core's internal packages that the starter uses, each with the reason.
 	 */
 	private static final Map<String, String> INTERNAL_PACKAGES = Map.ofEntries(
+			Map.entry("api", "properties, annotations and requests have the bounds and criteria of the API"),
 			Map.entry("handler", "@Transactional follows the rules for a handler's transaction"),
 			Map.entry("loop", "threads are created in one way, and the pool's watchdog interrupts handlers"),
 			Map.entry("operations.attention", "the page, health and meters read findings"),
@@ -47,7 +48,8 @@ class ArchitectureTests {
 					"the worker's pool keeps the core's time limits, and the endpoint recognizes lost connections"),
 			Map.entry("storeddata", "Jackson 3 reads the same spellings of stored JSON as Jackson 2"),
 			Map.entry("transaction", "the endpoint, health and meters use the spare connections"),
-			Map.entry("validation", "@Valid lists its violations as the core does"));
+			Map.entry("validation", "@Valid lists its violations as the core does"),
+			Map.entry("view", "the page and the meters read more than the API offers"));
 
 	@ArchTest
 	static final ArchRule starterRunsNoLoopsOrTransactionsOfTheCore = noClasses().should()

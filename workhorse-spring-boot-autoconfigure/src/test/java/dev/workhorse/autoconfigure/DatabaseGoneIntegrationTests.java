@@ -10,6 +10,7 @@ import javax.sql.DataSource;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.internal.connection.WorkerConnections;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
@@ -59,7 +60,10 @@ class DatabaseGoneIntegrationTests {
 			server.execute(alter + " set default_transaction_read_only = on");
 			this.address.cut();
 			Polling.await()
-				.until(() -> context.getBean(Workhorse.class).failingLoops().toString().contains("read-only"));
+				.until(() -> Internals.of(context.getBean(Workhorse.class))
+					.failingLoops()
+					.toString()
+					.contains("read-only"));
 			server.execute(alter + " reset default_transaction_read_only");
 			UUID job = Workhorse.builder(new DriverManagerDataSource(this.database.jdbcUrl()))
 				.build()

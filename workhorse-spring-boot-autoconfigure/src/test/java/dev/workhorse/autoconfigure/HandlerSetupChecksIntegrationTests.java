@@ -69,7 +69,7 @@ class HandlerSetupChecksIntegrationTests {
 				.asString()
 				.endsWith("@Bean WorkhorseCustomizer register(@Qualifier(\"mail\") HandlerDefinition handler) "
 						+ "{ return (builder) -> builder.handler(handler); }");
-			assertThat(context.getBean(Workhorse.class).workerStatus().types()).isEmpty();
+			assertThat(Internals.of(context.getBean(Workhorse.class)).workerStatus().types()).isEmpty();
 		});
 		this.withBean.withUserConfiguration(Registration.class).run((context) -> {
 			TestJobStore.awaitState(context, context.getBean(Queue.class).enqueue("mail", "ada"), JobState.SUCCEEDED);

@@ -29,7 +29,7 @@ import dev.workhorse.Throttle;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.conductor.EmitOptions;
 import dev.workhorse.handler.JobHandler;
-import dev.workhorse.operations.Jobs;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -138,7 +138,7 @@ class KeyPrivacyIntegrationTests {
 		context.getBean(MeterRegistry.class)
 			.getMeters()
 			.forEach((meter) -> this.seen.append(meter.getId()).append(meter.getId().getDescription()).append('\n'));
-		this.seen.append(context.getBean(Jobs.class).liveKeys(100)).append('\n');
+		this.seen.append(context.getBean(OperatorJobs.class).liveKeys(100)).append('\n');
 		JdbcTemplate jdbc = new JdbcTemplate(database.dataSource());
 		List<String> tables = jdbc.queryForList(
 				"select format('%I.%I', schemaname, tablename) from pg_tables where schemaname in ('workhorse', 'public')",

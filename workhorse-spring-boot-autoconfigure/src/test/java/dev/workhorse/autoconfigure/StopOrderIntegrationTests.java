@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
@@ -177,7 +178,7 @@ class StopOrderIntegrationTests {
 
 		@EventListener(ContextClosedEvent.class)
 		void stopWorker() {
-			this.workhorse.stopWorker(Polling.TIMEOUT);
+			Internals.of(this.workhorse).stopWorker(Polling.TIMEOUT);
 		}
 
 	}

@@ -7,10 +7,10 @@ import java.util.function.Function;
 import dev.workhorse.autoconfigure.actuate.WorkhorseEndpointAutoConfiguration;
 import dev.workhorse.autoconfigure.health.WorkhorseHealthContributorAutoConfiguration;
 import dev.workhorse.autoconfigure.metrics.WorkhorseMetricsAutoConfiguration;
+import dev.workhorse.internal.view.OperatorJobs;
+import dev.workhorse.internal.view.WorkerNode;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.operations.Jobs;
-import dev.workhorse.operations.WorkerNode;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
@@ -68,18 +68,18 @@ public final class TestJobStore {
 	}
 
 	public static Optional<JobDetails> find(BeanFactory context, UUID jobId) {
-		return context.getBean(Jobs.class).find(jobId);
+		return context.getBean(OperatorJobs.class).find(jobId);
 	}
 
 	public static WorkerNode awaitNode(BeanFactory context) {
-		Jobs jobs = context.getBean(Jobs.class);
+		OperatorJobs jobs = context.getBean(OperatorJobs.class);
 		return Polling.await("a node")
 			.until(jobs::workers, (nodes) -> nodes.stream().anyMatch(WorkerNode::alive))
 			.get(0);
 	}
 
 	private static JobDetails await(BeanFactory context, UUID jobId, Function<JobDetails, Boolean> accepted) {
-		Jobs jobs = context.getBean(Jobs.class);
+		OperatorJobs jobs = context.getBean(OperatorJobs.class);
 		return Polling.await("the state of job " + jobId).until(() -> jobs.find(jobId).orElseThrow(), accepted::apply);
 	}
 

@@ -20,11 +20,12 @@ import dev.workhorse.autoconfigure.internal.connection.WorkerConnections;
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.OperatorJobs;
+import dev.workhorse.internal.view.WorkerNode;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.observation.WorkhorseListener.EnqueueDecided;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.operations.Jobs;
-import dev.workhorse.operations.WorkerNode;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
@@ -69,7 +70,9 @@ class WorkhorseAutoConfigurationIntegrationTests {
 	@Test
 	void queueAndJobsAreExposedByTheirInterfaces() {
 		application().run((context) -> {
-			assertThat(context).hasSingleBean(Workhorse.class).hasSingleBean(Queue.class).hasSingleBean(Jobs.class);
+			assertThat(context).hasSingleBean(Workhorse.class)
+				.hasSingleBean(Queue.class)
+				.hasSingleBean(OperatorJobs.class);
 			assertThat(context.getBeanFactory().getBeanDefinition("workhorseQueue").getBeanClassName()).isNull();
 			assertThat(context.getBeanFactory().getType("workhorseQueue")).isAssignableTo(Queue.class);
 		});
@@ -88,10 +91,10 @@ class WorkhorseAutoConfigurationIntegrationTests {
 		own.prepareSchema();
 		application().withBean(Workhorse.class, () -> own).run((context) -> {
 			assertThat(context.getBean(Queue.class)).isSameAs(own.queue());
-			assertThat(own.isRunning()).isTrue();
+			assertThat(Internals.of(own).isRunning()).isTrue();
 			assertThat(context).doesNotHaveBean(WorkerConnections.class);
 		});
-		assertThat(own.isRunning()).isFalse();
+		assertThat(Internals.of(own).isRunning()).isFalse();
 	}
 
 	@Test
@@ -158,7 +161,7 @@ class WorkhorseAutoConfigurationIntegrationTests {
 				status.setRollbackOnly();
 				return context.getBean(Queue.class).enqueue("orders.none", null);
 			});
-			assertThat(context.getBean(Jobs.class).find(id)).isEmpty();
+			assertThat(context.getBean(OperatorJobs.class).find(id)).isEmpty();
 		});
 	}
 
@@ -217,7 +220,7 @@ class WorkhorseAutoConfigurationIntegrationTests {
 				.run((child) -> {
 					assertThat(child).hasNotFailed();
 					child.getSourceApplicationContext(ConfigurableApplicationContext.class).stop();
-					assertThat(parent.getBean(Workhorse.class).isRunning()).isTrue();
+					assertThat(Internals.of(parent.getBean(Workhorse.class)).isRunning()).isTrue();
 					assertThat(child.getBean(Queue.class)).isSameAs(parent.getBean(Queue.class));
 					assertThat(TestJobStore.awaitFinished(child, child.getBean(Shop.class).order()).state())
 						.isEqualTo(JobState.SUCCEEDED);
@@ -282,9 +285,10 @@ class WorkhorseAutoConfigurationIntegrationTests {
 			.withUserConfiguration(Orders.class)
 			.run((context) -> {
 				UUID id = context.getBean(Queue.class).enqueue("orders.ship", new Order("A-2", 1));
-				assertThat(context.getBean(Workhorse.class).workerStatus().enabled()).isFalse();
-				assertThat(context.getBean(Jobs.class).find(id).orElseThrow().state()).isEqualTo(JobState.READY);
-				assertThat(context.getBean(Jobs.class).workers()).noneMatch(WorkerNode::alive);
+				assertThat(Internals.of(context.getBean(Workhorse.class)).workerStatus().enabled()).isFalse();
+				assertThat(context.getBean(OperatorJobs.class).find(id).orElseThrow().state())
+					.isEqualTo(JobState.READY);
+				assertThat(context.getBean(OperatorJobs.class).workers()).noneMatch(WorkerNode::alive);
 			});
 	}
 
@@ -315,7 +319,7 @@ class WorkhorseAutoConfigurationIntegrationTests {
 			context.stop();
 			assertThat(lifecycle.isRunning()).isFalse();
 			UUID id = context.getBean(Queue.class).enqueue("orders.ship", new Order("A-3", 1));
-			assertThat(context.getBean(Jobs.class).find(id).orElseThrow().state()).isEqualTo(JobState.READY);
+			assertThat(context.getBean(OperatorJobs.class).find(id).orElseThrow().state()).isEqualTo(JobState.READY);
 			context.start();
 			assertThat(TestJobStore.awaitFinished(context, id).state()).isEqualTo(JobState.SUCCEEDED);
 		});
@@ -437,7 +441,7 @@ class WorkhorseAutoConfigurationIntegrationTests {
 			this.started.complete(null);
 			Thread closer = this.closing.get(1, TimeUnit.MINUTES);
 			Polling.await("a context that waits for the worker")
-				.until(() -> this.stopped.isDone() || (!this.workhorse.workerStatus().working()
+				.until(() -> this.stopped.isDone() || (!Internals.of(this.workhorse).workerStatus().working()
 						&& closer.getState() == Thread.State.TIMED_WAITING));
 			assertThat(this.stopped).isNotDone();
 			return this.jdbc.queryForList("select 1", Integer.class);

@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.Recurrence;
@@ -111,7 +112,10 @@ class RecurringDocsIntegrationTests {
 			Workhorse neighbour = Workhorse.builder(shared.dataSource())
 				.handler(HandlerDefinition.of("other", String.class, (payload, job) -> null))
 				.build();
-			Callable<Map<String, Instant>> trigger = () -> neighbour.jobs().statistics(Duration.ZERO).oldestReady();
+			Callable<Map<String, Instant>> trigger = () -> Internals.of(neighbour)
+				.jobs()
+				.statistics(Duration.ZERO)
+				.oldestReady();
 			neighbour.start();
 			try {
 				TestJobStore.application(shared).withBean(YearlyReport.class).run((pod) -> {

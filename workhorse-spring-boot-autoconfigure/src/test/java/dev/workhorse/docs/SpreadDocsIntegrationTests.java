@@ -11,6 +11,7 @@ import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.docs.SpreadJobs.Newsletter;
 import dev.workhorse.docs.SpreadJobs.Scan;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.recurring.Recurring;
@@ -205,7 +206,7 @@ class SpreadDocsIntegrationTests {
 
 		@JobHandler
 		String track(Scan scan) {
-			return workhorse.currentStore().orElseThrow();
+			return Internals.of(workhorse).currentStore().orElseThrow();
 		}
 
 		@JobHandler

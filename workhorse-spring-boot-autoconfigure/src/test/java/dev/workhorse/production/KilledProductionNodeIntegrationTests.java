@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.testsupport.ChildJvm;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
@@ -55,7 +55,7 @@ class KilledProductionNodeIntegrationTests {
 		try (ConfigurableApplicationContext survivor = ProductionApplication.start(this.database.properties())) {
 			placeOrders(survivor);
 			assertThat(this.database.settledEntries("")).containsExactlyInAnyOrderElementsOf(forEachOrder("booked"));
-			assertThat(survivor.getBean(Jobs.class).countFinished()).containsEntry(JobState.SUCCEEDED,
+			assertThat(survivor.getBean(OperatorJobs.class).countFinished()).containsEntry(JobState.SUCCEEDED,
 					2L * ORDERS.size());
 		}
 		assertThat(this.database.jdbc.queryForList("select text from sent", String.class))

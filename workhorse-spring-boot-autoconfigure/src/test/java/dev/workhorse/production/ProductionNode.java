@@ -3,9 +3,9 @@ package dev.workhorse.production;
 import java.util.function.Supplier;
 
 import dev.workhorse.Queue;
+import dev.workhorse.internal.view.OperatorJobs;
+import dev.workhorse.internal.view.OperatorWorkflows;
 import dev.workhorse.operations.JobFilter;
-import dev.workhorse.operations.Jobs;
-import dev.workhorse.workflow.Workflows;
 
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -25,9 +25,9 @@ final class ProductionNode implements AutoCloseable {
 
 	final Queue queue = bean(Queue.class);
 
-	final Jobs jobs = bean(Jobs.class);
+	final OperatorJobs jobs = bean(OperatorJobs.class);
 
-	final Workflows workflows = bean(Workflows.class);
+	final OperatorWorkflows workflows = bean(OperatorWorkflows.class);
 
 	<T> T bean(Class<T> type) {
 		return this.context.getBean(type);

@@ -18,11 +18,11 @@ import dev.workhorse.Queue;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.view.OperatorWorkflows;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.TimelineEntry;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
-import dev.workhorse.workflow.Workflows;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -46,7 +46,7 @@ class ShopIntegrationTests {
 
 	private final Queue queue = shop.bean(Queue.class);
 
-	private final Workflows workflows = shop.bean(Workflows.class);
+	private final OperatorWorkflows workflows = shop.bean(OperatorWorkflows.class);
 
 	@Test
 	void keyOfARequestCountsOnceInEachStore() {

@@ -9,8 +9,6 @@ import dev.workhorse.operations.JobDetails;
  */
 public final class JobFailedException extends RuntimeException {
 
-	private static final long serialVersionUID = 7321215893113729915L;
-
 	JobFailedException(JobDetails job, Throwable cause) {
 		super("Attempt %d of %d of job '%s' with payload %s failed; if that is expected, catch this exception or call ignoringFailures() first"
 			.formatted(job.attempt(), job.maxAttempts(), job.type(), job.payload()), cause);

@@ -1,8 +1,9 @@
 package dev.workhorse.test;
 
-import dev.workhorse.autoconfigure.JobStoreDataSource;
 import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
 import dev.workhorse.autoconfigure.WorkhorseCustomizer;
+import dev.workhorse.autoconfigure.internal.connection.JobStoreDataSource;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.runtime.Workhorse;
@@ -76,7 +77,7 @@ public final class JobTesterAutoConfiguration {
 				new QueueSettingsCheck(workhorse, stores, environment), differences);
 		PayloadCodec codec = codecs.getIfAvailable(Jackson2PayloadCodec::new);
 		return new JobTester(workhorse, stores, runs,
-				(tester) -> new JobsAssert(tester, workhorse.jobs(), codec, owners), false);
+				(tester) -> new JobsAssert(tester, Internals.of(workhorse).jobs(), codec, owners), false);
 	}
 
 }

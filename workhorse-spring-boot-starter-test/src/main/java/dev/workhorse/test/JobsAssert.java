@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Predicate;
 
-import dev.workhorse.PayloadType;
+import dev.workhorse.internal.api.PayloadType;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.payload.PayloadCodec;
 import org.assertj.core.api.AbstractAssert;
 
@@ -17,13 +17,13 @@ import org.assertj.core.api.AbstractAssert;
  */
 public final class JobsAssert extends AbstractAssert<JobsAssert, JobTester> {
 
-	private final Jobs jobs;
+	private final OperatorJobs jobs;
 
 	private final PayloadCodec codec;
 
 	private final KeyOwners keyOwners;
 
-	JobsAssert(JobTester tester, Jobs jobs, PayloadCodec codec, KeyOwners keyOwners) {
+	JobsAssert(JobTester tester, OperatorJobs jobs, PayloadCodec codec, KeyOwners keyOwners) {
 		super(tester, JobsAssert.class);
 		this.jobs = jobs;
 		this.codec = codec;

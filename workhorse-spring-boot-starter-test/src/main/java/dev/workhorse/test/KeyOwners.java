@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.workhorse.autoconfigure.WorkhorseCustomizer;
+import dev.workhorse.internal.operations.reports.StarterWiring;
 import dev.workhorse.runtime.WorkhorseBuilder;
 
 import org.springframework.core.Ordered;
@@ -28,7 +29,7 @@ final class KeyOwners implements WorkhorseCustomizer, Ordered {
 
 	@Override
 	public void customize(WorkhorseBuilder builder) {
-		builder.keyOrigins((key) -> {
+		StarterWiring.of(builder).keyOrigins((key) -> {
 			if (key.owner() != null) {
 				this.ownersByKey.computeIfAbsent(key.value(), (value) -> ConcurrentHashMap.newKeySet())
 					.add(key.owner());

@@ -5,6 +5,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.workflow.AwaitTimeoutException;
 import dev.workhorse.workflow.JobNotSucceededException;
@@ -62,7 +63,7 @@ final class ManualAwait implements BeanPostProcessor {
 	private boolean wouldProductionRefuseAwait(Duration timeout) {
 		boolean testTransaction = org.springframework.test.context.transaction.TestTransaction.isActive();
 		return timeout.compareTo(MAX_TIMEOUT) > 0
-				|| (this.workhorse.getObject().joinsTransaction() && !testTransaction);
+				|| (Internals.of(this.workhorse.getObject()).joinsTransaction() && !testTransaction);
 	}
 
 	private @Nullable Object await(UUID jobId, Class<?> type, Duration timeout) {

@@ -10,8 +10,9 @@ import java.util.function.IntSupplier;
 
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.RetryLaterException;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.ListedPause;
 import dev.workhorse.operations.Audit;
-import dev.workhorse.operations.Internal;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.PartPause;
 import dev.workhorse.operations.QueuePause;
@@ -109,8 +110,9 @@ final class ManualJobRunner {
 	}
 
 	private void warnOfUnhandledJobs() {
-		Set<String> handled = this.workhorse.workerStatus().types();
-		this.workhorse.jobs()
+		Set<String> handled = Internals.of(this.workhorse).workerStatus().types();
+		Internals.of(this.workhorse)
+			.jobs()
 			.unhandledTypes()
 			.stream()
 			.filter((due) -> !handled.contains(due.type()))
@@ -169,14 +171,14 @@ final class ManualJobRunner {
 		}
 		List<UUID> covering = this.stores.current().partPausesOf(jobId);
 		for (PartPause pause : this.workhorse.jobs().partPauses().list()) {
-			if (covering.contains(Internal.idOf(pause))) {
+			if (covering.contains(ListedPause.idOf(pause))) {
 				return new IllegalStateException(
 						"Job %s cannot run: %s is paused by %s (%s); %sresume it with partPauses().resume(part, audit)"
 							.formatted(jobId, pause.part(), pause.by(), pause.reason(),
 									(pause.until() != null) ? "call advance(duration), or " : ""));
 			}
 		}
-		boolean handled = this.workhorse.workerStatus().types().contains(job.type());
+		boolean handled = Internals.of(this.workhorse).workerStatus().types().contains(job.type());
 		return new IllegalStateException((handled) ? "Job %s cannot run: it is %s".formatted(jobId, job.state().label())
 				: "No @JobHandler for '%s' in this test; slices need an @Import of the bean that has it"
 					.formatted(job.type()));

@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 import dev.workhorse.JobStoreException;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.runtime.JobStore;
 import dev.workhorse.runtime.JobStores;
 import dev.workhorse.runtime.Workhorse;
@@ -134,7 +135,7 @@ final class TestJobStores implements ApplicationListener<ContextRefreshedEvent>,
 			this.singleStore.reset(workhorse.recurringJobs());
 			return;
 		}
-		workhorse.refreshStores();
+		Internals.of(workhorse).refreshStores();
 		inEachStore(workhorse, () -> {
 			current().reset(workhorse.recurringJobs());
 			return true;

@@ -6,11 +6,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.SentSignal;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Page;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.workflow.SentSignal;
 
 /**
  * Finds the signals that were accepted for a job, but that the job never read before it
@@ -40,7 +41,7 @@ final class UnreadSignals {
 		Set<String> names = new TreeSet<>();
 		String next = null;
 		do {
-			Page<SentSignal> page = workhorse.workflows().sentSignals(jobId, next, PAGE_SIZE);
+			Page<SentSignal> page = Internals.of(workhorse).workflows().sentSignals(jobId, next, PAGE_SIZE);
 			page.items()
 				.stream()
 				.filter((sent) -> sent.step() == null && !sent.isDiscarded())

@@ -15,9 +15,10 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 class ArchitectureTests {
 
 	@ArchTest
-	static final ArchRule testerSeesTheApiOnly = noClasses().should()
+	static final ArchRule testerRunsJobsOnlyThroughTheApi = noClasses().should()
 		.dependOnClassesThat(Predicates.resideInAPackage("dev.workhorse.internal..")
-			.and(Predicates.resideOutsideOfPackage("dev.workhorse.internal.crash")))
+			.and(Predicates.resideOutsideOfPackages("dev.workhorse.internal.api", "dev.workhorse.internal.crash",
+					"dev.workhorse.internal.operations.reports", "dev.workhorse.internal.view")))
 		.because("jobs in tests run as they do in production");
 
 }

@@ -3,6 +3,7 @@ package dev.workhorse.test;
 import java.util.List;
 
 import dev.workhorse.Queue;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.Tag;
@@ -35,8 +36,8 @@ class OwnSchemaIntegrationTests {
 		assertThat(again.getApplicationContext()).isSameAs(one.getApplicationContext());
 		String schema = schema(one);
 		assertThat(schemas()).contains(schema, schema(other));
-		assertThat(this.jdbc.queryForObject("select " + schema + ".schema_version()", Integer.class))
-			.isEqualTo(one.getApplicationContext().getBean(Workhorse.class).workerStatus().schemaVersion());
+		assertThat(this.jdbc.queryForObject("select " + schema + ".schema_version()", Integer.class)).isEqualTo(
+				Internals.of(one.getApplicationContext().getBean(Workhorse.class)).workerStatus().schemaVersion());
 		one.markApplicationContextDirty(HierarchyMode.EXHAUSTIVE);
 		assertThat(schemas()).doesNotContain(schema).contains(schema(other));
 		assertThat(schema(again)).isNotEqualTo(schema);

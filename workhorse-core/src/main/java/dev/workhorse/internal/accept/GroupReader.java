@@ -10,10 +10,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-import dev.workhorse.Bounds;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.api.Bounds;
 import dev.workhorse.internal.job.RunOptions;
 import dev.workhorse.internal.job.SetDigest;
 import dev.workhorse.internal.key.KeyDigest;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 
-import dev.workhorse.Labeled;
+import dev.workhorse.internal.api.Labeled;
 import dev.workhorse.internal.job.JobDefinition;
 import dev.workhorse.internal.json.JsonCanonicalizer;
 import dev.workhorse.internal.sql.SqlArrays;

@@ -1,6 +1,6 @@
 package dev.workhorse.internal.accept;
 
-import dev.workhorse.Labeled;
+import dev.workhorse.internal.api.Labeled;
 
 /**
  * The state of a request's key, as a lookup found it or as {@link RecentKeys} guesses it.

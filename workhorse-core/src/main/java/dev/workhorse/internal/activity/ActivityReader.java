@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import dev.workhorse.internal.observation.RequestEffect;
-import dev.workhorse.operations.JobActivity;
-import dev.workhorse.operations.JobActivity.Minutes;
+import dev.workhorse.internal.view.JobActivity;
+import dev.workhorse.internal.view.JobActivity.Minutes;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -14,11 +14,11 @@ import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.view.JobActivity;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.observation.WorkhorseListener.AttemptEnded;
 import dev.workhorse.observation.WorkhorseListener.AttemptStarted;
 import dev.workhorse.observation.WorkhorseListener.EnqueueDecided;
-import dev.workhorse.operations.JobActivity;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;

@@ -1,6 +1,6 @@
 package dev.workhorse.internal.answer;
 
-import dev.workhorse.PrintableText;
+import dev.workhorse.internal.api.PrintableText;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package dev.workhorse.internal.durable;
 
-import dev.workhorse.Labeled;
+import dev.workhorse.internal.api.Labeled;
 
 /**
  * The kinds of steps.

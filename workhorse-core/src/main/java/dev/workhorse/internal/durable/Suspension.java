@@ -1,7 +1,7 @@
 package dev.workhorse.internal.durable;
 
-import dev.workhorse.PrintableText;
 import dev.workhorse.handler.SuspendExecution;
+import dev.workhorse.internal.api.PrintableText;
 
 /**
  * Thrown by a step that has to wait, such as a sleep. It propagates out of the handler,

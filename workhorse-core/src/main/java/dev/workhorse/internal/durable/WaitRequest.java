@@ -10,8 +10,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
-import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.api.Bounds;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,9 +2,9 @@ package dev.workhorse.internal.job;
 
 import java.time.Duration;
 
-import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.RetryPolicy;
+import dev.workhorse.internal.api.Bounds;
 import org.jspecify.annotations.Nullable;
 
 /**

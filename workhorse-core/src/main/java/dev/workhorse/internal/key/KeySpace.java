@@ -1,6 +1,6 @@
 package dev.workhorse.internal.key;
 
-import dev.workhorse.Labeled;
+import dev.workhorse.internal.api.Labeled;
 
 /**
  * Keeps keys of different kinds apart, so that equal texts get different hashes.

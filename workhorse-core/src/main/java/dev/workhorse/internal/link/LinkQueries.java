@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 import dev.workhorse.InvalidRequestException;
-import dev.workhorse.Labeled;
+import dev.workhorse.internal.api.Labeled;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.Queries;
 import dev.workhorse.operations.JobState;

@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Optional;
 
-import dev.workhorse.PrintableText;
+import dev.workhorse.internal.api.PrintableText;
 import dev.workhorse.internal.sql.SqlStatement;
 
 import org.springframework.jdbc.core.JdbcTemplate;

@@ -10,7 +10,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-import dev.workhorse.PrintableText;
+import dev.workhorse.internal.api.PrintableText;
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.internal.setup.NodeSetup;

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.setup.SetupWarning;
 import dev.workhorse.internal.setup.SetupWarnings;
-import dev.workhorse.operations.WorkerNode;
+import dev.workhorse.internal.view.WorkerNode;
 
 /**
  * Warns of queues that a worker's handlers name, but that no live node works on.

@@ -2,7 +2,7 @@ package dev.workhorse.internal.observation;
 
 import java.util.UUID;
 
-import dev.workhorse.PrintableText;
+import dev.workhorse.internal.api.PrintableText;
 import org.slf4j.Logger;
 
 /**

@@ -6,13 +6,13 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-import dev.workhorse.PrintableText;
+import dev.workhorse.internal.api.PrintableText;
 import dev.workhorse.internal.setup.SetupWarning;
 import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
-import dev.workhorse.operations.WorkerNode;
+import dev.workhorse.internal.view.WorkerNode;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 
-import dev.workhorse.PrintableText;
+import dev.workhorse.internal.api.PrintableText;
 import dev.workhorse.internal.observation.Once;
 import dev.workhorse.internal.observation.Repeats;
 import dev.workhorse.internal.setup.SetupWarning;

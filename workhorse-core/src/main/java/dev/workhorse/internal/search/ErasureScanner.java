@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
+import dev.workhorse.internal.api.SearchCriteria;
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.link.LinkQueries;
 import dev.workhorse.internal.transaction.CallerTransaction;
-import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.Page;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,7 @@ public final class ErasureScanner {
 	/**
 	 * Search one portion of the jobs, like {@link JobScanner#readPageOfMatches}.
 	 */
-	public Findings readPage(JobSearch search, @Nullable String after) {
+	public Findings readPage(SearchCriteria search, @Nullable String after) {
 		Page<UUID> found = this.scanner.readPageOfMatches(search, JobScanner.Source.ALL, after);
 		String text = search.text();
 		if (text == null) {

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 
-import dev.workhorse.Bounds;
 import dev.workhorse.EnqueueKey;
 import dev.workhorse.JobOptions;
+import dev.workhorse.internal.api.Bounds;
 import dev.workhorse.internal.key.KeyDigest;
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.key.KeySpace;

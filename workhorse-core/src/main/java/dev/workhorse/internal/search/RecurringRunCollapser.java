@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-import dev.workhorse.Bounds;
+import dev.workhorse.internal.api.Bounds;
+import dev.workhorse.internal.api.SearchCriteria;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
-import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.SearchHit;
 import dev.workhorse.operations.SearchStep;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +45,7 @@ final class RecurringRunCollapser {
 		this.skimmer = new JobSkimmer(transaction, scanner);
 	}
 
-	SearchStep search(JobSearch search, @Nullable String after, int max) {
+	SearchStep search(SearchCriteria search, @Nullable String after, int max) {
 		PageRows rows = new PageRows(Bounds.page(max));
 		JobScanner.ScanResult scan = this.skimmer.scanNextPage(search, after);
 		List<UUID> ids = scan.ids();
@@ -58,7 +58,7 @@ final class RecurringRunCollapser {
 
 	// A group of runs that is collapsed into one row (a fold) is listed at the position
 	// of the run that was found first, but shows the data of its newest run.
-	private List<SearchHit> describe(PageRows rows, JobSearch search, JobScanner.ScanResult scan) {
+	private List<SearchHit> describe(PageRows rows, SearchCriteria search, JobScanner.ScanResult scan) {
 		List<UUID> shown = new ArrayList<>(rows.ids);
 		Map<UUID, List<UUID>> runsByNewest = new HashMap<>();
 		for (List<UUID> fold : rows.folds.values()) {

@@ -15,12 +15,12 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
+import dev.workhorse.internal.api.SearchCriteria;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
-import dev.workhorse.operations.JobCatalog;
-import dev.workhorse.operations.JobSearch;
+import dev.workhorse.internal.view.JobCatalog;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
@@ -64,7 +64,7 @@ final class StateCounter {
 		this.scanner = scanner;
 	}
 
-	JobCatalog.Counts count(JobSearch search) {
+	JobCatalog.Counts count(SearchCriteria search) {
 		if (ScanCriteria.selectsAll(search)) {
 			List<StateGroup> pooled = queryStateGroups(search, List.of(), MAX_JOBS_PER_INDEX_SCAN + 1, false);
 			return counts(pooled, truncatedIndexScans(pooled));
@@ -88,7 +88,7 @@ final class StateCounter {
 	 * that match the search.
 	 * @param incomplete receives the names of the pools that may have further matches
 	 */
-	private Collection<UUID> matchesInStateIndexes(JobSearch search, Set<String> incomplete) {
+	private Collection<UUID> matchesInStateIndexes(SearchCriteria search, Set<String> incomplete) {
 		List<StateGroup> groups = new ArrayList<>(
 				queryStateGroups(search, List.of(), MAX_JOBS_PER_INDEX_SCAN + 1, true));
 		incomplete.addAll(truncatedIndexScans(groups));
@@ -115,9 +115,10 @@ final class StateCounter {
 		return compared.jobs().keySet();
 	}
 
-	private List<StateGroup> queryStateGroups(JobSearch search, Collection<UUID> ids, int maxJobs, boolean candidates) {
+	private List<StateGroup> queryStateGroups(SearchCriteria search, Collection<UUID> ids, int maxJobs,
+			boolean candidates) {
 		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(ids))
-			.addValue("queue", search.filter().queue(), Types.VARCHAR)
+			.addValue("queue", search.queue(), Types.VARCHAR)
 			.addValue("max_jobs", maxJobs)
 			.addValue("candidates", candidates);
 		return this.transaction.queryMany(GROUP_BY_STATE, values, StateGroup::read);

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
+import dev.workhorse.internal.api.SearchCriteria;
 import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.search.JobScanner.ScanResult;
 import dev.workhorse.internal.search.JobScanner.Source;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
-import dev.workhorse.operations.JobSearch;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
@@ -33,7 +33,7 @@ final class TextScan {
 
 	private final TextMatcher matcher;
 
-	private final JobSearch search;
+	private final SearchCriteria search;
 
 	private final Source source;
 
@@ -41,7 +41,7 @@ final class TextScan {
 
 	private int scanned;
 
-	TextScan(CallerTransaction transaction, TextMatcher matcher, JobSearch search, Source source) {
+	TextScan(CallerTransaction transaction, TextMatcher matcher, SearchCriteria search, Source source) {
 		this.transaction = transaction;
 		this.matcher = matcher;
 		this.search = search;
@@ -77,8 +77,8 @@ final class TextScan {
 	private List<ScannedJob> read(@Nullable UUID after) {
 		MapSqlParameterSource values = ScanCriteria.idRangeParameters(this.search, after)
 			.addValue("source", this.source.label())
-			.addValue("type", this.search.filter().type(), Types.VARCHAR)
-			.addValue("queue", this.search.filter().queue(), Types.VARCHAR)
+			.addValue("type", this.search.type(), Types.VARCHAR)
+			.addValue("queue", this.search.queue(), Types.VARCHAR)
 			.addValue("with_payloads", this.matcher.searchesPayloads())
 			.addValue("max_bytes", MAX_PAYLOAD_BYTES)
 			.addValue("max_rows", maxRowsToScan())
@@ -90,7 +90,7 @@ final class TextScan {
 	// follow. PostgreSQL chooses its plan for this number.
 	private int maxRowsToScan() {
 		int left = JobScanner.MAX_JOBS_PER_SCAN - this.scanned;
-		boolean selectsEach = this.search.filter().type() == null && this.search.filter().queue() == null;
+		boolean selectsEach = this.search.type() == null && this.search.queue() == null;
 		return (selectsEach) ? Math.min(left, TextMatcher.JOBS_PER_SLICE + 1) : left;
 	}
 

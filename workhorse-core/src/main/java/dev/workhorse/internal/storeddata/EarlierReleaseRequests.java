@@ -6,8 +6,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import dev.workhorse.EnqueueKey;
-import dev.workhorse.PayloadType;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.api.PayloadType;
 import dev.workhorse.internal.job.JobDefinition;
 import dev.workhorse.internal.json.JsonDifference;
 import dev.workhorse.internal.json.JsonEquivalence;
@@ -17,7 +17,7 @@ import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadException;
-import dev.workhorse.payload.TypeIds;
+import dev.workhorse.payload.internal.TypeIds;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.support.DataAccessUtils;

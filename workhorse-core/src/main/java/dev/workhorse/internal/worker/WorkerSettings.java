@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ThreadFactory;
 
-import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.api.Bounds;
 import dev.workhorse.internal.worker.claim.QueueSettings;
 import dev.workhorse.internal.worker.dispatch.QueueDispatcher;
 

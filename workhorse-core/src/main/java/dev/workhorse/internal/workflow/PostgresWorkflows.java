@@ -14,17 +14,18 @@ import dev.workhorse.internal.link.LinkQueries;
 import dev.workhorse.internal.operations.bulk.BulkEngine;
 import dev.workhorse.internal.operations.query.OpenWorkflows;
 import dev.workhorse.internal.operations.query.WorkflowGraphs;
+import dev.workhorse.internal.view.OperatorWorkflows;
+import dev.workhorse.internal.view.SentSignal;
+import dev.workhorse.internal.view.WorkflowGraph;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.Page;
 import dev.workhorse.workflow.GroupProgress;
 import dev.workhorse.workflow.LinkedJob;
-import dev.workhorse.workflow.SentSignal;
 import dev.workhorse.workflow.SignalOptions;
 import dev.workhorse.workflow.SignalOutcome;
 import dev.workhorse.workflow.SignalWait;
-import dev.workhorse.workflow.WorkflowGraph;
 import dev.workhorse.workflow.WorkflowSummary;
 import dev.workhorse.workflow.Workflows;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Implements {@link Workflows} for one job store by delegating each call.
  */
-public final class PostgresWorkflows implements Workflows {
+public final class PostgresWorkflows implements OperatorWorkflows {
 
 	private final JobResults results;
 

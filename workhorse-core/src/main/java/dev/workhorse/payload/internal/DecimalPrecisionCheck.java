@@ -2,7 +2,7 @@ package dev.workhorse.payload.internal;
 
 import java.math.BigDecimal;
 
-import dev.workhorse.PrintableText;
+import dev.workhorse.internal.api.PrintableText;
 import dev.workhorse.internal.setup.SetupWarning;
 import dev.workhorse.internal.setup.SetupWarnings;
 import org.jspecify.annotations.Nullable;

@@ -6,7 +6,6 @@ import java.util.Set;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.workhorse.internal.setup.SetupWarning;
 import dev.workhorse.internal.setup.SetupWarnings;
-import dev.workhorse.payload.TypeIds;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,4 @@
--- Lists recurring jobs by name, starting at :from, each with the state of its last job. With :troubled, it lists only
--- those that are late or unsuccessful, and leaves out those that are paused, have ended, or are no longer declared by
--- any node.
+-- Lists recurring jobs by name, starting at :from, each with the state of its last job.
 -- Locks: none.
 -- Indexes: recurring_job_pk, job_run_pk, job_outcome_pk.
 select
@@ -13,19 +11,5 @@ cross join lateral (
   \ir schedule-status.part.sql
 ) as status
 where schedule.name >= coalesce(cast(:from as text), '')
-  and (
-    not :troubled
-    or (
-      (schedule.declared_until < moment.at) is not true
-      and schedule.paused is null
-      and schedule.next_at is not null
-      and
-        \ir late-or-unsuccessful.part.sql
-    )
-  )
-  and (
-    not :troubled or
-      \ir may-be-troubled.part.sql
-  )
 order by schedule.name
 limit :max_rows

@@ -1,5 +1,5 @@
--- A cheap pre-check for late-or-unsuccessful.part.sql: a condition that is false if the recurring job can be neither
--- late nor unsuccessful. It saves looking up the last job of most recurring jobs.
+-- A cheap pre-check: a condition that is false if the recurring job can be neither over a minute late nor unsuccessful
+-- for over an hour. It saves looking up the last job of most recurring jobs.
 -- Expects schedule, a row of recurring_job.
 (
   schedule.next_at < (select workhorse.clock()) - interval '1 minute'

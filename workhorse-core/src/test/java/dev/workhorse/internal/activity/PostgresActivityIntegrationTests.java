@@ -12,13 +12,13 @@ import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.view.JobActivity;
 import dev.workhorse.observation.AttemptOutcome;
 import dev.workhorse.observation.RequestMode;
 import dev.workhorse.observation.RequestOutcome;
 import dev.workhorse.observation.WorkhorseListener.AttemptEnded;
 import dev.workhorse.observation.WorkhorseListener.AttemptStarted;
 import dev.workhorse.observation.WorkhorseListener.EnqueueDecided;
-import dev.workhorse.operations.JobActivity;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 

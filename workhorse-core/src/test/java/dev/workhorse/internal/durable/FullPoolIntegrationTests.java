@@ -18,6 +18,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.Handler;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.internal.worker.Waits;
 import dev.workhorse.operations.JobState;
@@ -340,7 +341,7 @@ class FullPoolIntegrationTests {
 	private void startWorker(int connections, int slots, Handler<String> handler) {
 		Workhorse node = this.nodes.start(poolOf(connections), (builder) -> builder.workOn(this.type, slots)
 			.handler(HandlerDefinition.of(this.type, String.class, handler).inTransaction()));
-		Polling.await("the listener").until(() -> node.workerStatus().listening());
+		Polling.await("the listener").until(() -> Internals.of(node).workerStatus().listening());
 	}
 
 	private HikariDataSource poolOf(int connections) {

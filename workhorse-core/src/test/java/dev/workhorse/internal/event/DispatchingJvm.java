@@ -2,6 +2,7 @@ package dev.workhorse.internal.event;
 
 import java.time.Duration;
 
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -20,7 +21,7 @@ public final class DispatchingJvm {
 		dataSource.setApplicationName("dispatching-jvm");
 		Workhorse node = Workhorse.builder(dataSource).workOn("nothing", 1).pollInterval(Duration.ofMillis(50)).build();
 		node.start();
-		Polling.await("working").until(() -> node.workerStatus().working());
+		Polling.await("working").until(() -> Internals.of(node).workerStatus().working());
 		System.out.println("working");
 		// a node without handlers does not keep the JVM alive
 		Thread.currentThread().join();

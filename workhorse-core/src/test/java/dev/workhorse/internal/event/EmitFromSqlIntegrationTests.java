@@ -8,12 +8,12 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
-import dev.workhorse.Bounds;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.EventMatch;
 import dev.workhorse.handler.EventMetadata;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.Subscription;
+import dev.workhorse.internal.api.Bounds;
 import dev.workhorse.internal.job.EnqueueSettings;
 import dev.workhorse.internal.json.JsonCanonicalizer;
 import dev.workhorse.internal.sql.TimeOrderedIds;

@@ -14,6 +14,7 @@ import dev.workhorse.conductor.EmitOptions;
 import dev.workhorse.handler.EventMetadata;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.Subscription;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
@@ -63,7 +64,7 @@ class FanOutIntegrationTests {
 			.handler(Emitters.subscriber("woken", Subscription.to("woken"))));
 		Workhorse emitting = this.emitters
 			.start((node) -> node.pollInterval(Duration.ofSeconds(60)).workerEnabled(false));
-		Polling.await("listening").until(() -> worker.workerStatus().listening());
+		Polling.await("listening").until(() -> Internals.of(worker).workerStatus().listening());
 		for (int i = 0; i < 3; i++) {
 			for (Workhorse node : List.of(worker, emitting)) {
 				UUID id = database.transaction().execute((status) -> node.conductor().emit("woken", 1));

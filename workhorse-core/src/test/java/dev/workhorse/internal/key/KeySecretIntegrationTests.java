@@ -18,6 +18,7 @@ import dev.workhorse.EnqueueRequest;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.Queue;
 import dev.workhorse.WorkhorseException;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.runtime.SchemaMode;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Race;
@@ -77,7 +78,7 @@ class KeySecretIntegrationTests {
 		Workhorse stranger = node(other);
 		String message = refusal(stranger);
 		assertThat(message).contains("'workhorse'", why, "give every node the same", "forgets all live keys");
-		assertThat(stranger.isRunning()).isFalse();
+		assertThat(Internals.of(stranger).isRunning()).isFalse();
 		assertThatExceptionOfType(WorkhorseException.class).isThrownBy(() -> stranger.queue().enqueue("type", 1, KEY))
 			.withMessage(message);
 

@@ -19,12 +19,13 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.maintenance.RetentionSettings;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.OperatorJobs;
+import dev.workhorse.internal.view.OperatorWorkflows;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
-import dev.workhorse.workflow.Workflows;
 import org.junit.jupiter.api.AfterEach;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -50,9 +51,9 @@ abstract class AbstractLinkTests {
 
 	final Queue queue;
 
-	final Workflows workflows;
+	final OperatorWorkflows workflows;
 
-	final Jobs jobs;
+	final OperatorJobs jobs;
 
 	private final CoreDatabase store;
 
@@ -61,8 +62,8 @@ abstract class AbstractLinkTests {
 		this.node = builder().manual().workOn("ordered", 1).ordered("ordered").build();
 		this.node.start();
 		this.queue = this.node.queue();
-		this.workflows = this.node.workflows();
-		this.jobs = this.node.jobs();
+		this.workflows = Internals.of(this.node).workflows();
+		this.jobs = Internals.of(this.node).jobs();
 	}
 
 	final WorkhorseBuilder builder() {

@@ -18,6 +18,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.docs.Docs;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.wakeup.Notifications;
 import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.internal.worker.Nodes;
@@ -86,7 +87,7 @@ class LostSessionsIntegrationTests {
 					.handler(waitingHandler(application).retryPolicy(RetryPolicy.fixed(Duration.ofMillis(1)))));
 		UUID job = database.queue().enqueue("book", "order");
 		awaitHandler();
-		Polling.await("listening").until(() -> node.workerStatus().listening());
+		Polling.await("listening").until(() -> Internals.of(node).workerStatus().listening());
 		Loops loops = Loops.of(node);
 		loops.step(LostSessions.class);
 		this.proxy.drop();
@@ -199,7 +200,7 @@ class LostSessionsIntegrationTests {
 	@Test
 	void listenerGivesUpADroppedConnectionWhoseSessionLivesOn() {
 		Workhorse node = this.nodes.start((builder) -> builder.workerDataSource(pool(5)));
-		Polling.await("listening").until(() -> node.workerStatus().listening());
+		Polling.await("listening").until(() -> Internals.of(node).workerStatus().listening());
 		Notifications listener = Loops.of(node).loop(Notifications.class);
 		long rounds = listener.rounds();
 		this.proxy.drop();

@@ -9,10 +9,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.Handler;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobDetails;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
 import org.junit.jupiter.api.AfterEach;
 
@@ -32,7 +33,7 @@ public abstract class AbstractRecoveryTests {
 
 	protected final List<String> effects = new CopyOnWriteArrayList<>();
 
-	protected final Jobs jobs;
+	protected final OperatorJobs jobs;
 
 	protected final Workhorse node;
 
@@ -45,7 +46,7 @@ public abstract class AbstractRecoveryTests {
 	protected AbstractRecoveryTests(CoreDatabase store) {
 		this.store = store;
 		this.node = store.builder().manual().maxAttempts(1).handlers(() -> this.handlers).build();
-		this.jobs = this.node.jobs();
+		this.jobs = Internals.of(this.node).jobs();
 		handle("call", (payload, job) -> call(payload));
 		handle("work", (payload, job) -> effect(payload));
 	}
@@ -118,7 +119,7 @@ public abstract class AbstractRecoveryTests {
 
 		RETRY, REDRIVE;
 
-		public UUID one(Jobs jobs, UUID job) {
+		public UUID one(OperatorJobs jobs, UUID job) {
 			String request = UUID.randomUUID().toString();
 			if (this == REDRIVE) {
 				return jobs.redrive(job, request, ADA).jobId();
@@ -130,13 +131,13 @@ public abstract class AbstractRecoveryTests {
 		/**
 		 * Recover all dead letters, and check that a dry run predicts their number.
 		 */
-		public long all(Jobs jobs) {
+		public long all(OperatorJobs jobs) {
 			long predicted = all(jobs, true);
 			assertThat(all(jobs, false)).as("jobs that the dry run counted").isEqualTo(predicted);
 			return predicted;
 		}
 
-		private long all(Jobs jobs, boolean dryRun) {
+		private long all(OperatorJobs jobs, boolean dryRun) {
 			String request = UUID.randomUUID().toString();
 			return (this == RETRY) ? jobs.retryAll(ALL, request, ADA, dryRun)
 					: jobs.redriveAll(ALL, request, ADA, dryRun);

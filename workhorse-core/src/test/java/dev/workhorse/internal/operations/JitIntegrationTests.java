@@ -7,14 +7,15 @@ import java.util.UUID;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.recurring.TroubledSchedules;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.view.OperatorWorkflows;
+import dev.workhorse.internal.view.UnhandledType;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobFilter;
-import dev.workhorse.operations.UnhandledType;
 import dev.workhorse.testsupport.Kind;
-import dev.workhorse.workflow.Workflows;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,7 +75,7 @@ class JitIntegrationTests {
 	@Test
 	void listsAndCountsOfManyJobsRunWithoutJit() {
 		EnqueueRequest request = new EnqueueRequest("member", 1, EnqueueOptions.defaults());
-		Workflows workflows = database.builder().build().workflows();
+		OperatorWorkflows workflows = Internals.of(database.builder().build()).workflows();
 		UUID group = workflows.enqueueGroup(request, List.of(request)).jobId();
 		database.transaction().executeWithoutResult((status) -> {
 			status.setRollbackOnly();

@@ -5,6 +5,7 @@ import java.time.Duration;
 import javax.sql.DataSource;
 
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -30,7 +31,7 @@ public final class RecurringJvm {
 		dataSource.setUrl(args[0]);
 		Workhorse node = node(dataSource);
 		node.start();
-		Polling.await("working").until(() -> node.workerStatus().working());
+		Polling.await("working").until(() -> Internals.of(node).workerStatus().working());
 		System.out.println("working");
 	}
 

@@ -95,20 +95,11 @@ class StoredSchedulesIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void troubledSchedulesAreLateOrUnsuccessfulAndNeitherPausedNorLapsed() {
-		schedule("a minute late", "next_at = ?", at(-60));
-		schedule("late", "next_at = ?", at(-61));
-		schedule("paused", "next_at = ?, paused = '{}'", at(-61));
-		schedule("lapsed", "next_at = ?, declared_by = ?, declared_until = ?", at(-61), NODE, at(-1));
-		schedule("an hour unsuccessful", "unsuccessful_since = ?", at(-3600));
-		schedule("unsuccessful", "unsuccessful_since = ?, last_job_id = ?", at(-3601), job());
-		schedule("recovered", "unsuccessful_since = ?, last_job_id = ?", at(-3601), finished("succeeded"));
-		schedule("failed", "last_at = ?, last_job_id = ?", at(-3601), finished("failed"));
-		schedule("running", "last_at = ?, last_job_id = ?", at(-3601), job());
+	void schedulesAreListedByNameFromTheGivenOne() {
+		List.of("unsuccessful", "late", "running", "recovered").forEach((name) -> schedule(name));
 		Call list = statement("recurring/list-recurring-jobs").with("max_rows", 20);
-		assertThat(list.with("troubled", true).run().column("name")).containsExactly("failed", "late", "unsuccessful");
-		assertThat(list.with("troubled", false).with("from", "recovered").run().column("name"))
-			.containsExactly("recovered", "running", "unsuccessful");
+		assertThat(list.with("from", "recovered").run().column("name")).containsExactly("recovered", "running",
+				"unsuccessful");
 	}
 
 	@Test

@@ -8,9 +8,9 @@ import java.util.stream.IntStream;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueRequest;
+import dev.workhorse.internal.api.SearchCriteria;
 import dev.workhorse.internal.operations.AbstractStoreTests;
-import dev.workhorse.operations.JobCatalog;
-import dev.workhorse.operations.JobFilter;
+import dev.workhorse.internal.view.JobCatalog;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.SearchHit;
@@ -33,7 +33,7 @@ class CatalogIntegrationTests extends AbstractStoreTests {
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.frozenAt(START);
 
-	private static final JobSearch CALLS = JobSearch.of(JobFilter.all().ofType("call"));
+	private static final SearchCriteria CALLS = SearchCriteria.ALL.ofType("call");
 
 	private final JobCatalog catalog = this.jobs.catalog();
 
@@ -51,7 +51,7 @@ class CatalogIntegrationTests extends AbstractStoreTests {
 		enqueue("work", NOW.tags("ada"));
 		assertThat(counts(CALLS)).isEqualTo("all 3, waiting to run 2, retrying 1, scheduled 2, failed 1");
 		assertThat(counts(CALLS.matching("bob"))).isEqualTo("all 1, waiting to run 1, scheduled 1");
-		assertThat(counts(JobSearch.all().matching("ada").waitingToRun()))
+		assertThat(counts(SearchCriteria.ALL.matching("ada").waitingToRun()))
 			.isEqualTo("all 2, waiting to run 2, retrying 1, scheduled 1, ready 1");
 	}
 
@@ -59,9 +59,9 @@ class CatalogIntegrationTests extends AbstractStoreTests {
 	void jobThatIsClaimedAheadCountsOnceInAllButIsBothReadyAndRunning() {
 		UUID job = enqueue("call", NOW);
 		claim(job, true);
-		assertThat(counts(JobSearch.all())).isEqualTo(counts(CALLS))
+		assertThat(counts(SearchCriteria.ALL)).isEqualTo(counts(CALLS))
 			.isEqualTo("all 1, waiting to run 1, ready 1, running 1");
-		assertThat(this.jobs.search(JobSearch.all().waitingToRun(), null, 1).hits()).hasSize(1);
+		assertThat(this.jobs.search(SearchCriteria.ALL.waitingToRun(), null, 1).hits()).hasSize(1);
 	}
 
 	@Test
@@ -71,13 +71,13 @@ class CatalogIntegrationTests extends AbstractStoreTests {
 		run("work", NOW.tags("ada"));
 		enqueue("nap", LATER);
 		seedRuns("'tick'", 10_001);
-		assertThat(counts(JobSearch.all()))
+		assertThat(counts(SearchCriteria.ALL))
 			.isEqualTo("all 10004+, waiting to run 2, retrying 1, scheduled 2, succeeded 10001+, failed 1");
 		assertThat(counts(CALLS))
 			.isEqualTo("all 2+, waiting to run 1, retrying 1, scheduled 1, succeeded 0+, failed 1");
-		assertThat(counts(JobSearch.all().matching(retrying.toString())))
+		assertThat(counts(SearchCriteria.ALL.matching(retrying.toString())))
 			.isEqualTo("all 1+, waiting to run 1, retrying 1, scheduled 1, succeeded 0+");
-		assertThat(counts(JobSearch.of(JobFilter.all().tagged("ada")))).as("a rare tag has an index")
+		assertThat(counts(SearchCriteria.ALL.tagged("ada"))).as("a rare tag has an index")
 			.isEqualTo("all 2, waiting to run 1, retrying 1, scheduled 1, succeeded 1");
 	}
 
@@ -88,8 +88,9 @@ class CatalogIntegrationTests extends AbstractStoreTests {
 		database.jdbc().update("""
 				insert into workhorse.job_run (job_id, queue, type, priority, state, run_at)
 				select id, queue, type, priority, 'ready', created_at from workhorse.job where type = 'tick'""");
-		assertThat(counts(JobSearch.of(JobFilter.all().inQueue("mail")))).isEqualTo("all 1, waiting to run 1, ready 1");
-		assertThat(counts(JobSearch.all())).isEqualTo("all 10001+, waiting to run 10001+, retrying 0+, ready 10001+");
+		assertThat(counts(SearchCriteria.ALL.inQueue("mail"))).isEqualTo("all 1, waiting to run 1, ready 1");
+		assertThat(counts(SearchCriteria.ALL))
+			.isEqualTo("all 10001+, waiting to run 10001+, retrying 0+, ready 10001+");
 	}
 
 	@Test
@@ -97,16 +98,15 @@ class CatalogIntegrationTests extends AbstractStoreTests {
 		seedRuns("null", 6_000);
 		database.jdbc().update("update workhorse.job_outcome set state = 'cancelled'");
 		seedRuns("null", 5_000);
-		assertThat(counts(JobSearch.of(JobFilter.all().ofType("tick"))))
-			.isEqualTo("all 11000, succeeded 5000, cancelled 6000");
-		assertThat(counts(JobSearch.all().matching("ada"))).isEqualTo("all 0+, cancelled 0+");
+		assertThat(counts(SearchCriteria.ALL.ofType("tick"))).isEqualTo("all 11000, succeeded 5000, cancelled 6000");
+		assertThat(counts(SearchCriteria.ALL.matching("ada"))).isEqualTo("all 0+, cancelled 0+");
 	}
 
 	@Test
 	void stateWithExactlyTenThousandJobsIsExact() {
 		enqueue("work", NOW);
 		seedRuns("null", 10_000);
-		assertThat(counts(JobSearch.of(JobFilter.all().ofType("tick")))).isEqualTo("all 10000, succeeded 10000");
+		assertThat(counts(SearchCriteria.ALL.ofType("tick"))).isEqualTo("all 10000, succeeded 10000");
 	}
 
 	@Test
@@ -115,8 +115,8 @@ class CatalogIntegrationTests extends AbstractStoreTests {
 		seedRuns("null", 10_000);
 		database.jdbc()
 			.update("update workhorse.job set parent_id = ?, child_name = id, depth = 1 where type = 'tick'", parent);
-		assertThat(counts(JobSearch.all().inWorkflowOf(parent))).contains("ready 0+", "succeeded 10000+");
-		assertThat(counts(JobSearch.all().childrenOf(parent))).isEqualTo("all 10000, succeeded 10000");
+		assertThat(counts(SearchCriteria.ALL.inWorkflowOf(parent))).contains("ready 0+", "succeeded 10000+");
+		assertThat(counts(SearchCriteria.ALL.childrenOf(parent))).isEqualTo("all 10000, succeeded 10000");
 		database.jdbc().update("delete from workhorse.job_outcome; delete from workhorse.job where type = 'tick'");
 	}
 
@@ -136,14 +136,15 @@ class CatalogIntegrationTests extends AbstractStoreTests {
 		this.node.recurringJobs().put("sync", "unhandled", "", Recurrence.every(HOUR).overlap(true));
 		runs.addAll(List.of(runOccurrence("sync"), runOccurrence("sync")));
 		runs.subList(6, 8).forEach((run) -> claim(run, false));
-		List<SearchHit> hits = this.catalog.searchFolded(JobSearch.all(), null, 10).hits();
-		assertThat(hits).extracting(SearchHit::id, SearchHit::foldedRuns)
+		List<SearchHit> hits = this.catalog.searchFolded(SearchCriteria.ALL, null, 10).hits();
+		assertThat(hits).extracting(SearchHit::id, (hit) -> ((FoundHit) hit).foldedRuns())
 			.containsExactly(tuple(runs.get(7), 0), tuple(runs.get(6), 0), tuple(runs.get(5), 3), tuple(runs.get(3), 2),
 					tuple(runs.get(2), 1));
-		JobFilter ofFold = new JobFilter(null, null, JobState.SUCCEEDED, null, hits.get(2).foldedSince(), null);
-		assertThat(this.jobs.search(JobSearch.of(ofFold).occurrencesOf(hits.get(2).recurringJob()), null, 10).hits())
-			.hasSize(3);
-		assertThat(this.jobs.search(JobSearch.all(), null, 10).hits()).extracting(SearchHit::foldedRuns)
+		SearchCriteria ofFold = SearchCriteria.ALL.in(JobState.SUCCEEDED)
+			.acceptedFrom(((FoundHit) hits.get(2)).foldedSince());
+		assertThat(this.jobs.search(ofFold.occurrencesOf(hits.get(2).recurringJob()), null, 10).hits()).hasSize(3);
+		assertThat(this.jobs.search(SearchCriteria.ALL, null, 10).hits())
+			.extracting((hit) -> ((FoundHit) hit).foldedRuns())
 			.hasSize(8)
 			.containsOnly(0);
 	}
@@ -153,9 +154,9 @@ class CatalogIntegrationTests extends AbstractStoreTests {
 		UUID oldest = run("work", NOW);
 		UUID older = run("work", NOW);
 		seedRuns("'tick-' || n % 3", 900);
-		SearchStep first = this.catalog.searchFolded(JobSearch.all(), null, 1);
-		assertThat(first.hits()).extracting(SearchHit::foldedRuns).containsExactly(300, 300, 300, 0);
-		SearchStep second = this.catalog.searchFolded(JobSearch.all(), first.next(), 1);
+		SearchStep first = this.catalog.searchFolded(SearchCriteria.ALL, null, 1);
+		assertThat(first.hits()).extracting((hit) -> ((FoundHit) hit).foldedRuns()).containsExactly(300, 300, 300, 0);
+		SearchStep second = this.catalog.searchFolded(SearchCriteria.ALL, first.next(), 1);
 		assertThat(List.of(first.hits().get(3).id(), second.hits().get(0).id())).containsExactlyInAnyOrder(older,
 				oldest);
 		assertThat(second.next()).isNull();
@@ -164,9 +165,9 @@ class CatalogIntegrationTests extends AbstractStoreTests {
 	@Test
 	void stepHasAtMost200Folds() {
 		seedRuns("'tick-' || n", 201);
-		SearchStep first = this.catalog.searchFolded(JobSearch.all(), null, 50);
+		SearchStep first = this.catalog.searchFolded(SearchCriteria.ALL, null, 50);
 		assertThat(first.hits()).hasSize(200);
-		assertThat(this.catalog.searchFolded(JobSearch.all(), first.next(), 50).hits())
+		assertThat(this.catalog.searchFolded(SearchCriteria.ALL, first.next(), 50).hits())
 			.extracting(SearchHit::recurringJob)
 			.containsExactly("tick-1");
 	}
@@ -200,7 +201,7 @@ class CatalogIntegrationTests extends AbstractStoreTests {
 	}
 
 	// Lists the counts that are not exactly zero.
-	private String counts(JobSearch search) {
+	private String counts(SearchCriteria search) {
 		JobCatalog.Counts counts = this.catalog.count(search);
 		List<String> texts = new ArrayList<>(List.of(text("all", counts.all()),
 				text("waiting to run", counts.waitingToRun()), text("retrying", counts.retrying())));

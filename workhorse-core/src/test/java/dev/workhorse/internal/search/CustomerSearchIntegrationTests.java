@@ -13,6 +13,7 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.api.SearchCriteria;
 import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
@@ -65,7 +66,7 @@ class CustomerSearchIntegrationTests extends AbstractStoreTests {
 		assertThat(ids(JobSearch.of(JobFilter.all().tagged("spring")).withConcurrencyKey("acme")))
 			.containsExactly(scheduled);
 		assertThat(ids(ACME.among(others))).isEmpty();
-		assertThat(this.jobs.catalog().count(ACME).all().jobs()).isEqualTo(6);
+		assertThat(this.jobs.catalog().count(SearchCriteria.of(ACME)).all().jobs()).isEqualTo(6);
 
 		assertThat(complete(BulkAction.cancel()).applied()).isEqualTo(4);
 

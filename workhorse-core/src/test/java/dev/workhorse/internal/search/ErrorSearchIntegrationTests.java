@@ -8,6 +8,7 @@ import java.util.UUID;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.handler.RetryLaterException;
+import dev.workhorse.internal.api.SearchCriteria;
 import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.operations.BulkAction;
@@ -63,7 +64,7 @@ class ErrorSearchIntegrationTests extends AbstractStoreTests {
 		assertThat(hits(QUOTA)).extracting(SearchHit::id, SearchHit::matchedBy)
 			.containsExactlyInAnyOrder(tuple(failed, "error.message"), tuple(healed, "error.message"),
 					tuple(wrapped, "error.stack"), tuple(postponed, "error.message"));
-		assertThat(this.jobs.catalog().count(QUOTA).in(JobState.FAILED).jobs()).isEqualTo(2);
+		assertThat(this.jobs.catalog().count(SearchCriteria.of(QUOTA)).in(JobState.FAILED).jobs()).isEqualTo(2);
 		assertThat(this.jobs.prepareBulk(BulkAction.retry(), QUOTA).total()).isEqualTo(2);
 	}
 
@@ -78,12 +79,12 @@ class ErrorSearchIntegrationTests extends AbstractStoreTests {
 	void maskedErrorsAreSkipped() {
 		UUID plain = run("quota", NOW);
 		UUID wrapped = run("wrapped", NOW);
-		assertThat(hits(JobSearch.all().matchingError("quota", (path, value) -> path.equals("error.message"))))
-			.extracting(SearchHit::id)
-			.containsExactly(plain);
-		assertThat(hits(JobSearch.all().matchingError("quota", (path, value) -> path.equals("error.stack"))))
-			.extracting(SearchHit::id)
-			.containsExactly(wrapped);
+		assertThat(this.jobs
+			.search(SearchCriteria.ALL.matchingError("quota", (path, value) -> path.equals("error.message")), null, 100)
+			.hits()).extracting(SearchHit::id).containsExactly(plain);
+		assertThat(this.jobs
+			.search(SearchCriteria.ALL.matchingError("quota", (path, value) -> path.equals("error.stack")), null, 100)
+			.hits()).extracting(SearchHit::id).containsExactly(wrapped);
 	}
 
 	@Test

@@ -5,11 +5,9 @@ import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.api.SearchCriteria;
 import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.operations.BulkAction;
-import dev.workhorse.operations.Internal;
-import dev.workhorse.operations.JobFilter;
-import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.SearchHit;
 import org.junit.jupiter.api.Test;
@@ -39,8 +37,7 @@ class KeySearchIntegrationTests extends AbstractStoreTests {
 		enqueue("work", NOW.tags("acme"));
 		assertThat(ids(keyOf(done))).containsExactly(dependent, elsewhere, done);
 		assertThat(ids(keyOf(dependent).waitingToRun())).containsExactly(dependent, elsewhere);
-		assertThat(ids(Internal.withConcurrencyKeyOf(JobSearch.of(JobFilter.all().inQueue("other")), done)))
-			.containsExactly(elsewhere);
+		assertThat(ids(SearchCriteria.ALL.inQueue("other").withConcurrencyKeyOf(done))).containsExactly(elsewhere);
 		assertThat(this.jobs.catalog().count(keyOf(done)).all().jobs()).isEqualTo(3);
 	}
 
@@ -51,7 +48,7 @@ class KeySearchIntegrationTests extends AbstractStoreTests {
 		UUID other = enqueue("work", NOW.concurrencyKey("globex"));
 		UUID keyless = enqueue("work", NOW);
 		this.jobs.completeBulk(this.jobs.prepareBulk(BulkAction.purge(), keyOf(first)).id(), ADA);
-		assertThat(ids(JobSearch.of(JobFilter.all().in(JobState.READY)))).containsExactly(keyless, other);
+		assertThat(ids(SearchCriteria.ALL.in(JobState.READY))).containsExactly(keyless, other);
 	}
 
 	@Test
@@ -75,11 +72,11 @@ class KeySearchIntegrationTests extends AbstractStoreTests {
 		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(call::run).withMessageContaining(cause);
 	}
 
-	private static JobSearch keyOf(UUID job) {
-		return Internal.withConcurrencyKeyOf(JobSearch.all(), job);
+	private static SearchCriteria keyOf(UUID job) {
+		return SearchCriteria.ALL.withConcurrencyKeyOf(job);
 	}
 
-	private List<UUID> ids(JobSearch search) {
+	private List<UUID> ids(SearchCriteria search) {
 		return this.jobs.search(search, null, 10).hits().stream().map(SearchHit::id).toList();
 	}
 

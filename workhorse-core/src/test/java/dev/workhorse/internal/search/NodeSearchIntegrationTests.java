@@ -6,6 +6,7 @@ import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.api.SearchCriteria;
 import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.JobFilter;
@@ -62,7 +63,7 @@ class NodeSearchIntegrationTests extends AbstractStoreTests {
 		assertThat(ids(JobSearch.of(JobFilter.all().in(JobState.RUNNING)).onNode("other"))).containsExactly(running);
 		assertThat(ids(HERE.among(List.of(letter, letterOfOther, running)))).containsExactly(letter);
 		assertThat(ids(JobSearch.all().onNode("unknown"))).isEmpty();
-		assertThat(this.jobs.catalog().count(THERE).all().jobs()).isEqualTo(2);
+		assertThat(this.jobs.catalog().count(SearchCriteria.of(THERE)).all().jobs()).isEqualTo(2);
 	}
 
 	@Test

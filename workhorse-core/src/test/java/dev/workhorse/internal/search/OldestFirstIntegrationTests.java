@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.function.Function;
 
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.internal.api.SearchCriteria;
 import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.JobFilter;
@@ -65,7 +66,7 @@ class OldestFirstIntegrationTests extends AbstractStoreTests {
 				insert into workhorse.job_outcome (job_id, state, attempt, finished_at)
 				select id, 'succeeded', 1, now() from job""", id));
 		JobSearch period = JobSearch
-			.of(new JobFilter(null, null, null, null, Instant.ofEpochMilli(2), Instant.ofEpochMilli(3)))
+			.of(JobFilter.all().acceptedBetween(Instant.ofEpochMilli(2), Instant.ofEpochMilli(3)))
 			.oldestFirst();
 		assertThat(walk((after) -> this.jobs.search(period, after, 1))).isEqualTo(ids.subList(1, 6));
 		assertThat(this.jobs.search(JobSearch.all().oldestFirst(), new UUID(-1, -1).toString(), 1).hits()).isEmpty();
@@ -77,10 +78,13 @@ class OldestFirstIntegrationTests extends AbstractStoreTests {
 		runOccurrence("sync");
 		UUID between = run("work", NOW);
 		UUID newestRun = runOccurrence("sync");
-		List<SearchHit> hits = this.jobs.catalog().searchFolded(JobSearch.all().oldestFirst(), null, 10).hits();
-		assertThat(hits).extracting(SearchHit::id, SearchHit::foldedRuns)
+		List<SearchHit> hits = this.jobs.catalog()
+			.searchFolded(SearchCriteria.of(JobSearch.all().oldestFirst()), null, 10)
+			.hits();
+		assertThat(hits).extracting(SearchHit::id, (hit) -> ((FoundHit) hit).foldedRuns())
 			.containsExactly(tuple(newestRun, 2), tuple(between, 0));
-		assertThat(hits.get(0)).isEqualTo(this.jobs.catalog().searchFolded(JobSearch.all(), null, 10).hits().get(0));
+		assertThat(hits.get(0))
+			.isEqualTo(this.jobs.catalog().searchFolded(SearchCriteria.of(JobSearch.all()), null, 10).hits().get(0));
 	}
 
 	@Test
@@ -96,7 +100,8 @@ class OldestFirstIntegrationTests extends AbstractStoreTests {
 
 	private List<UUID> pages(JobSearch search) {
 		List<UUID> ids = walk((after) -> this.jobs.search(search, after, 2));
-		assertThat(walk((after) -> this.jobs.catalog().searchFolded(search, after, 2))).isEqualTo(ids);
+		assertThat(walk((after) -> this.jobs.catalog().searchFolded(SearchCriteria.of(search), after, 2)))
+			.isEqualTo(ids);
 		return ids;
 	}
 

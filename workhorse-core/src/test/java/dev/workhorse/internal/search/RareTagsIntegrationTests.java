@@ -5,11 +5,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 
-import dev.workhorse.Bounds;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.Queue;
+import dev.workhorse.internal.api.Bounds;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
@@ -41,7 +41,7 @@ class RareTagsIntegrationTests {
 	@ValueSource(ints = { JobScanner.MAX_JOBS_PER_SCAN - 1, JobScanner.MAX_JOBS_PER_SCAN + 1 })
 	void pagesAndActionsReachEveryJobOfTheTag(int count) {
 		JobFilter filter = JobFilter.all().tagged("campaign:" + count).in(JobState.READY);
-		EnqueueRequest request = new EnqueueRequest("mail", 1, EnqueueOptions.defaults().tags(filter.tag()));
+		EnqueueRequest request = new EnqueueRequest("mail", 1, EnqueueOptions.defaults().tags("campaign:" + count));
 		Queue queue = database.queue();
 		List<UUID> ids = new ArrayList<>();
 		while (ids.size() < count) {

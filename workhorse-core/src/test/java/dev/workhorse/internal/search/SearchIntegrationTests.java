@@ -18,12 +18,12 @@ import dev.workhorse.RetryPolicy;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.Subscription;
+import dev.workhorse.internal.api.SearchCriteria;
 import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.operations.AbstractRecoveryTests;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.BulkAction;
-import dev.workhorse.operations.JobFilter;
-import dev.workhorse.operations.JobSearch;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.SearchHit;
 import dev.workhorse.operations.SearchStep;
 import dev.workhorse.runtime.Workhorse;
@@ -68,10 +68,10 @@ class SearchIntegrationTests extends AbstractRecoveryTests {
 			.enqueue("order", Map.of("lines", List.of(Map.of("id", 4711)), "note", "50% \"off\""));
 		UUID secret = this.node.queue().enqueue("order", Map.of("pin", "4711"));
 		this.node.queue().enqueue("order", Map.of("4711", 47110));
-		assertThat(matches(text("4711").inPayloads()))
+		assertThat(matches(text("4711").inPayloads((path, value) -> true)))
 			.isEqualTo(Map.of(order, "payload.lines[0].id", secret, "payload.pin"));
 		assertThat(matches(text("4711").inPayloads((path, value) -> !path.endsWith("pin")))).containsOnlyKeys(order);
-		assertThat(matches(text("% \"off\"").inPayloads())).containsOnlyKeys(order);
+		assertThat(matches(text("% \"off\"").inPayloads((path, value) -> true))).containsOnlyKeys(order);
 	}
 
 	@Test
@@ -82,10 +82,11 @@ class SearchIntegrationTests extends AbstractRecoveryTests {
 			.subscribedTo(Subscription.to("paid")));
 		UUID order = this.node.queue().enqueue("order", "4711");
 		enqueueAndRun("order");
-		assertThat(hits(text("4711").inPayloads())).extracting((hit) -> hit.type() + " " + hit.matchedBy())
+		assertThat(hits(text("4711").inPayloads((path, value) -> true)))
+			.extracting((hit) -> hit.type() + " " + hit.matchedBy())
 			.containsExactly("mail emitter", "pay parent", "order payload");
-		assertThat(hits(JobSearch.of(JobFilter.all().ofType("mail")).matching(order.toString()))).hasSize(1);
-		assertThat(hits(JobSearch.all().childrenOf(order))).extracting(SearchHit::name).containsExactly("pay");
+		assertThat(hits(SearchCriteria.ALL.ofType("mail").matching(order.toString()))).hasSize(1);
+		assertThat(hits(SearchCriteria.ALL.childrenOf(order))).extracting(SearchHit::name).containsExactly("pay");
 	}
 
 	@Test
@@ -95,10 +96,10 @@ class SearchIntegrationTests extends AbstractRecoveryTests {
 					EnqueueOptions.defaults().maxAttempts(3).retryPolicy(RetryPolicy.fixed(Duration.ofHours(1))));
 		UUID dead = enqueueAndRun("call");
 		enqueue("later", EnqueueOptions.defaults().delay(Duration.ofHours(1)));
-		assertThat(hits(JobSearch.all().retrying())).extracting(SearchHit::id).containsExactly(retrying);
-		assertThat(hits(JobSearch.all().withError("IllegalStateException"))).extracting(SearchHit::id)
+		assertThat(hits(SearchCriteria.ALL.retrying())).extracting(SearchHit::id).containsExactly(retrying);
+		assertThat(hits(SearchCriteria.ALL.withError("IllegalStateException"))).extracting(SearchHit::id)
 			.containsExactly(dead, retrying);
-		assertThat(hits(JobSearch.all().withError("IOException"))).isEmpty();
+		assertThat(hits(SearchCriteria.ALL.withError("IOException"))).isEmpty();
 	}
 
 	@Test
@@ -108,9 +109,9 @@ class SearchIntegrationTests extends AbstractRecoveryTests {
 		for (int i = 0; i < 60; i++) {
 			this.node.queue().enqueue("work", "hay ".repeat(200_000));
 		}
-		SearchStep first = this.jobs.search(text("needle").inPayloads(), null, 10);
+		SearchStep first = this.jobs.search(text("needle").inPayloads((path, value) -> true), null, 10);
 		assertThat(first.scanned()).isBetween(1, 59);
-		assertThat(matches(text("needle").inPayloads())).containsOnlyKeys(oldest);
+		assertThat(matches(text("needle").inPayloads((path, value) -> true))).containsOnlyKeys(oldest);
 	}
 
 	@Test
@@ -133,7 +134,7 @@ class SearchIntegrationTests extends AbstractRecoveryTests {
 					insert into workhorse.job_outcome (job_id, state, attempt, finished_at)
 					select id, 'succeeded', 1, now() from (table parent union all table child) as job
 					""");
-		JobSearch children = JobSearch.of(JobFilter.all().ofType("child")).matching("hay").inPayloads();
+		SearchCriteria children = SearchCriteria.ALL.ofType("child").matching("hay").inPayloads((path, value) -> true);
 		SearchStep first = this.jobs.search(children, null, 100);
 		assertThat(first.hits()).hasSizeBetween(1, HeapShare.MAX_STATEMENT_BYTES / 800_000 + 1);
 		assertThat(hits(children, 100)).extracting(SearchHit::id).doesNotHaveDuplicates().hasSize(30);
@@ -145,7 +146,8 @@ class SearchIntegrationTests extends AbstractRecoveryTests {
 		UUID tagged = enqueue("a", EnqueueOptions.defaults().tags("Örebro län"));
 		UUID carrying = enqueue("to Örebro\u202flän", EnqueueOptions.defaults());
 		enqueue("Störebro län", EnqueueOptions.defaults());
-		assertThat(matches(text(text).inPayloads())).isEqualTo(Map.of(tagged, "tag", carrying, "payload"));
+		assertThat(matches(text(text).inPayloads((path, value) -> true)))
+			.isEqualTo(Map.of(tagged, "tag", carrying, "payload"));
 	}
 
 	@Test
@@ -153,7 +155,7 @@ class SearchIntegrationTests extends AbstractRecoveryTests {
 		UUID keyed = enqueue("a", EnqueueOptions.idempotencyKey("Order 4711"));
 		assertThat(matches(text(keyed + "\u00a0"))).containsOnlyKeys(keyed);
 		assertThat(matches(text("Order\u00a04711 "))).containsOnlyKeys(keyed);
-		assertThat(matches(text("\u00a0").inPayloads())).isEmpty();
+		assertThat(matches(text("\u00a0").inPayloads((path, value) -> true))).isEmpty();
 	}
 
 	@Test
@@ -168,8 +170,10 @@ class SearchIntegrationTests extends AbstractRecoveryTests {
 		String key = "tok_live_1234567890";
 		UUID keyed = enqueue("a", EnqueueOptions.idempotencyKey(key));
 		List<String> sent = new ArrayList<>();
-		Jobs jobs = Workhorse.builder(recording(DataSource.class, database.dataSource(), sent)).build().jobs();
-		JobSearch search = JobSearch.of(JobFilter.all().ofType("work")).matching(key).inPayloads();
+		OperatorJobs jobs = Internals
+			.of(Workhorse.builder(recording(DataSource.class, database.dataSource(), sent)).build())
+			.jobs();
+		SearchCriteria search = SearchCriteria.ALL.ofType("work").matching(key).inPayloads((path, value) -> true);
 		assertThat(jobs.search(search, null, 10).hits()).extracting(SearchHit::id).containsExactly(keyed);
 		assertThat(jobs.prepareBulk(BulkAction.cancel(), search).total()).isOne();
 		assertThat(jobs.findKeys("default", key)).hasSize(1);
@@ -192,19 +196,19 @@ class SearchIntegrationTests extends AbstractRecoveryTests {
 		return this.node.queue().enqueue("work", payload, options);
 	}
 
-	private static JobSearch text(String text) {
-		return JobSearch.all().matching(text);
+	private static SearchCriteria text(String text) {
+		return SearchCriteria.ALL.matching(text);
 	}
 
-	private Map<UUID, String> matches(JobSearch search) {
+	private Map<UUID, String> matches(SearchCriteria search) {
 		return hits(search).stream().collect(Collectors.toMap(SearchHit::id, SearchHit::matchedBy));
 	}
 
-	private List<SearchHit> hits(JobSearch search) {
+	private List<SearchHit> hits(SearchCriteria search) {
 		return hits(search, 2);
 	}
 
-	private List<SearchHit> hits(JobSearch search, int pageSize) {
+	private List<SearchHit> hits(SearchCriteria search, int pageSize) {
 		List<SearchHit> hits = new ArrayList<>();
 		String after = null;
 		do {

@@ -10,6 +10,7 @@ import java.util.function.Function;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueKey;
+import dev.workhorse.internal.api.SearchCriteria;
 import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.key.KeySecret;
@@ -17,8 +18,6 @@ import dev.workhorse.internal.key.KeySpace;
 import dev.workhorse.internal.search.JobScanner.ScanResult;
 import dev.workhorse.internal.search.JobScanner.Source;
 import dev.workhorse.internal.transaction.CallerTransaction;
-import dev.workhorse.operations.JobFilter;
-import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.AfterAll;
@@ -132,22 +131,21 @@ class TextScanIntegrationTests {
 	void randomSearchesHaveTheSameHitsOrderAndCursors() {
 		Random random = new Random(SEED);
 		for (int round = 0; round < 12; round++) {
-			JobFilter filter = new JobFilter((random.nextInt(3) == 0) ? "mail" : null,
-					List.of(JobFilter.all(), JobFilter.all().ofType("usual"), JobFilter.all().ofType("rare"))
-						.get(random.nextInt(3))
-						.type(),
-					null, null, Instant.ofEpochMilli(random.nextInt(3 * JOBS_AMONG_LARGE_ONES)),
-					Instant.ofEpochMilli(FIRST_PLAIN_JOB + random.nextInt(FIRST_PLAIN_JOB)));
-			JobSearch search = JobSearch.of(filter).matching(WORDS.get(round % WORDS.size()));
+			SearchCriteria queue = (random.nextInt(3) == 0) ? SearchCriteria.ALL.inQueue("mail") : SearchCriteria.ALL;
+			SearchCriteria filter = List.of(queue, queue.ofType("usual"), queue.ofType("rare"))
+				.get(random.nextInt(3))
+				.acceptedFrom(Instant.ofEpochMilli(random.nextInt(3 * JOBS_AMONG_LARGE_ONES)))
+				.acceptedUntil(Instant.ofEpochMilli(FIRST_PLAIN_JOB + random.nextInt(FIRST_PLAIN_JOB)));
+			SearchCriteria search = filter.matching(WORDS.get(round % WORDS.size()));
 			search = (random.nextBoolean()) ? search.oldestFirst() : search;
-			search = List.of(search, search.inPayloads(), masked(search)).get(random.nextInt(3));
+			search = List.of(search, search.inPayloads((path, value) -> true), masked(search)).get(random.nextInt(3));
 			compare(search, List.of(Source.ALL, Source.LIVE, Source.DEAD_LETTERS).get(round % 3));
 		}
 	}
 
 	@Test
 	void stepsEndAtTheSameJobAtBothOfTheirBounds() {
-		JobSearch search = JobSearch.all().matching("4711").inPayloads();
+		SearchCriteria search = SearchCriteria.ALL.matching("4711").inPayloads((path, value) -> true);
 		List<ScanResult> steps = compare(search, Source.ALL);
 		assertThat(steps).hasSizeGreaterThan(2);
 		assertThat(steps.get(0).scanned()).isEqualTo(JobScanner.MAX_JOBS_PER_SCAN);
@@ -159,18 +157,18 @@ class TextScanIntegrationTests {
 
 	@Test
 	void stepWithoutAJobOfItsTypeGoesOnAfterItsLastJob() {
-		assertThat(compare(JobSearch.of(JobFilter.all().ofType("none")).matching("anna"), Source.ALL))
+		assertThat(compare(SearchCriteria.ALL.ofType("none").matching("anna"), Source.ALL))
 			.extracting(ScanResult::scanned)
 			.containsExactly(10_000, 700);
 	}
 
 	@Test
 	void criteriaThatOnePassCannotCheckStillApply() {
-		JobFilter oldest = new JobFilter(null, null, null, null, null, Instant.ofEpochMilli(FIRST_PLAIN_JOB));
-		JobSearch anna = JobSearch.of(oldest).matching("anna");
+		SearchCriteria oldest = SearchCriteria.ALL.acceptedUntil(Instant.ofEpochMilli(FIRST_PLAIN_JOB));
+		SearchCriteria anna = oldest.matching("anna");
 		int all = fields(compare(anna, Source.ALL)).size();
-		for (JobSearch narrower : List.of(JobSearch.of(oldest.in(JobState.FAILED)).matching("anna"),
-				JobSearch.of(oldest.tagged("anna")).matching("anna"), anna.withConcurrencyKey("anna"))) {
+		for (SearchCriteria narrower : List.of(oldest.in(JobState.FAILED).matching("anna"),
+				oldest.tagged("anna").matching("anna"), anna.withConcurrencyKey("anna"))) {
 			assertThat(fields(steps((after) -> this.scanner.scan(narrower, Source.ALL, after))).size()).isBetween(1,
 					all - 1);
 		}
@@ -178,24 +176,24 @@ class TextScanIntegrationTests {
 
 	@Test
 	void onePassReadsAFractionOfTheBlocks() {
-		JobSearch search = JobSearch
-			.of(new JobFilter(null, null, null, null, Instant.ofEpochMilli(FIRST_PLAIN_JOB), null))
+		SearchCriteria search = SearchCriteria.ALL.acceptedFrom(Instant.ofEpochMilli(FIRST_PLAIN_JOB))
 			.matching("anna")
-			.inPayloads();
+			.inPayloads((path, value) -> true);
 		assertThat(blocks(() -> this.scanner.scan(search, Source.ALL, null))).isPositive()
 			.isLessThan(blocks(() -> this.scanner.scanThenLookUpTexts(search, Source.ALL, null)) / 20);
 		assertThat(blocks(() -> this.scanner.scan(search, Source.LIVE, null)))
 			.isLessThan(blocks(() -> this.scanner.scanThenLookUpTexts(search, Source.LIVE, null)) / 2);
 	}
 
-	private static JobSearch masked(JobSearch search) {
+	private static SearchCriteria masked(SearchCriteria search) {
 		return search.inPayloads((path, value) -> !path.equals("payload.pin")).inConcurrencyKeys((key) -> false);
 	}
 
-	private List<ScanResult> compare(JobSearch search, Source source) {
+	private List<ScanResult> compare(SearchCriteria search, Source source) {
 		assertThat(ScanCriteria.suitsTextScan(search)).isTrue();
 		List<ScanResult> steps = steps((after) -> this.scanner.scan(search, source, after));
-		assertThat(steps).as("seed %d, %s in %s, %s", SEED, search.text(), source, search.filter())
+		assertThat(steps)
+			.as("seed %d, %s in %s, queue %s, type %s", SEED, search.text(), source, search.queue(), search.type())
 			.isEqualTo(steps((after) -> this.scanner.scanThenLookUpTexts(search, source, after)));
 		return steps;
 	}

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.Mockito.mock;
 
 /**
  * Tests for {@link SetupReport}.
@@ -130,11 +129,6 @@ class SetupReportIntegrationTests {
 		report.update();
 		report.update();
 		assertThat(this.counter.statements()).isEqualTo(2);
-	}
-
-	@Test
-	void mockHasNoSetups() {
-		assertThat(Internals.of(mock(Workhorse.class)).nodeSetups().list()).isEmpty();
 	}
 
 	private Workhorse startWebNode() {

@@ -17,6 +17,7 @@ import dev.workhorse.Queue;
 import dev.workhorse.conductor.EmitOptions;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.runtime.Workhorse;
@@ -147,7 +148,7 @@ class AfterTransactionIntegrationTests {
 			node.start();
 			try {
 				// the first look for jobs is over
-				Polling.await("polled").until(() -> node.workerStatus().sincePoll() != null);
+				Polling.await("polled").until(() -> Internals.of(node).workerStatus().sincePoll() != null);
 				setting.transaction(pool)
 					.executeWithoutResult(
 							(status) -> register(new AfterCommit(() -> node.queue().enqueue(this.name, 1))));
@@ -330,7 +331,7 @@ class AfterTransactionIntegrationTests {
 
 		OPERATION("queue_control where queue = '%s'", (workhorse, name) -> {
 			workhorse.jobs().pause(name, new Audit("ada", "test"));
-			assertThat(workhorse.jobs().pausedQueues()).extracting("queue").contains(name);
+			assertThat(Internals.of(workhorse).jobs().pausedQueues()).extracting("queue").contains(name);
 			assertThat(workhorse.jobs().find(UUID.randomUUID())).isEmpty();
 		});
 

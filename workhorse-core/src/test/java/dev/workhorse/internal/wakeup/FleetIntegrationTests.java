@@ -10,6 +10,7 @@ import java.util.function.UnaryOperator;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
@@ -99,7 +100,7 @@ class FleetIntegrationTests {
 		Workhorse second = start("work", 5, (node) -> node.ordered(this.queue));
 		Thread stopping = new Thread(() -> first.stop(Duration.ofMinutes(1)));
 		stopping.start();
-		Polling.await("the stop").until(() -> !first.workerStatus().working());
+		Polling.await("the stop").until(() -> !Internals.of(first).workerStatus().working());
 		Loops.of(second).dispatch();
 		this.mayEnd.release(2);
 		awaitEnd(successor);
@@ -126,7 +127,7 @@ class FleetIntegrationTests {
 			}))).build();
 		node.start();
 		this.nodes.add(node);
-		Polling.await("listening").until(() -> node.workerStatus().listening());
+		Polling.await("listening").until(() -> Internals.of(node).workerStatus().listening());
 		Loops loops = Loops.of(node);
 		loops.heartbeat();
 		loops.poll();

@@ -7,6 +7,7 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
@@ -37,7 +38,7 @@ public final class HintedWorker {
 
 	static void start(Workhorse node) {
 		node.start();
-		Polling.await("listening").until(() -> node.workerStatus().listening());
+		Polling.await("listening").until(() -> Internals.of(node).workerStatus().listening());
 		Loops loops = Loops.of(node);
 		loops.heartbeat();
 		loops.poll();

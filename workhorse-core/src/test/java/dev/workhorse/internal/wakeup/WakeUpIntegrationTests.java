@@ -21,6 +21,7 @@ import dev.workhorse.Queue;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.operations.JobState;
@@ -67,7 +68,7 @@ class WakeUpIntegrationTests {
 	void otherNodeStartsAtOnce() {
 		Workhorse worker = this.nodes
 			.start((node) -> node.pollInterval(SLOW).workOn("hint", 2).handler(handler("hint")));
-		Polling.await("listening").until(() -> worker.workerStatus().listening());
+		Polling.await("listening").until(() -> Internals.of(worker).workerStatus().listening());
 		Workhorse accepting = accepting(database.dataSource());
 		for (int i = 0; i < 5; i++) {
 			UUID job = accepting.queue().enqueue("hint", "x", EnqueueOptions.defaults().queue("hint"));
@@ -83,7 +84,7 @@ class WakeUpIntegrationTests {
 		Workhorse worker = this.nodes.start((node) -> failing(node, "doomed").handler(
 				HandlerDefinition.of("doomed", String.class, (payload, job) -> givenUp.complete(job.failure().jobId()))
 					.asFailureHandler()));
-		Polling.await("the first poll").until(() -> worker.workerStatus().sincePoll() != null);
+		Polling.await("the first poll").until(() -> Internals.of(worker).workerStatus().sincePoll() != null);
 		UUID letter = worker.queue().enqueue("doomed", "x", EnqueueOptions.defaults().queue("doomed"));
 		assertThat(givenUp).succeedsWithin(SOON).isEqualTo(letter);
 	}
@@ -146,7 +147,7 @@ class WakeUpIntegrationTests {
 		// seen elsewhere: zoolutions/pgbus#176
 		Workhorse worker = this.nodes
 			.start((node) -> node.pollInterval(Duration.ofMillis(200)).workOn("cut", 2).handler(handler("cut")));
-		Polling.await("listening").until(() -> worker.workerStatus().listening());
+		Polling.await("listening").until(() -> Internals.of(worker).workerStatus().listening());
 		// Other pools of this database have no listener.
 		Polling.await("cut").until(() -> Boolean.TRUE.equals(database.jdbc().queryForObject("""
 				select count(*) = 1 from (
@@ -154,13 +155,13 @@ class WakeUpIntegrationTests {
 				  where datname = current_database() and query like 'listen %'
 				) as terminated
 				""", Boolean.class)));
-		Polling.await("noticed").until(() -> !worker.workerStatus().listening());
+		Polling.await("noticed").until(() -> !Internals.of(worker).workerStatus().listening());
 		UUID polled = database.queue().enqueue("cut", "x", EnqueueOptions.defaults().queue("cut"));
 		Polling.await("found by polling")
 			.atMost(SOON)
 			.until(() -> this.nodes.job(polled).state() == JobState.SUCCEEDED);
 		Loops.of(worker).loop(Notifications.class).wake();
-		Polling.await("listening again").atMost(SOON).until(() -> worker.workerStatus().listening());
+		Polling.await("listening again").atMost(SOON).until(() -> Internals.of(worker).workerStatus().listening());
 	}
 
 	@Test
@@ -170,12 +171,12 @@ class WakeUpIntegrationTests {
 			Workhorse worker = this.nodes
 				.start((node) -> node.workerDataSource(pooler).workOn("pooled", 2).handler(handler("pooled")));
 			Polling.await("found out").until(() -> !logs.containing("notifications do not arrive").isEmpty());
-			assertThat(worker.workerStatus().listening()).isFalse();
+			assertThat(Internals.of(worker).workerStatus().listening()).isFalse();
 			UUID polled = database.queue().enqueue("pooled", "x", EnqueueOptions.defaults().queue("pooled"));
 			this.nodes.await(polled, JobState.SUCCEEDED);
 			pooler.pooling = false;
 			Loops.of(worker).loop(Notifications.class).wake();
-			Polling.await("listening").until(() -> worker.workerStatus().listening());
+			Polling.await("listening").until(() -> Internals.of(worker).workerStatus().listening());
 		}
 	}
 
@@ -235,7 +236,7 @@ class WakeUpIntegrationTests {
 	void nodeThatPromotesAJobOfAnotherNodesQueueTellsThatNode() {
 		Workhorse worker = this.nodes
 			.start((node) -> node.pollInterval(SLOW).workOn("theirs", 2).handler(handler("theirs")));
-		Polling.await("listening").until(() -> worker.workerStatus().listening());
+		Polling.await("listening").until(() -> Internals.of(worker).workerStatus().listening());
 		this.nodes.start((node) -> node.workOn("ours", 2).handler(handler("ours")));
 		UUID job = database.queue()
 			.enqueue("theirs", "x", EnqueueOptions.defaults().queue("theirs").runAt(Instant.now().plusSeconds(1)));

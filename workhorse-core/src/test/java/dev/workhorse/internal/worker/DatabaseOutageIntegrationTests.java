@@ -15,6 +15,7 @@ import javax.sql.DataSource;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.Invariants;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
@@ -95,12 +96,12 @@ class DatabaseOutageIntegrationTests {
 			during.countDown();
 			Polling.await("three handlers return")
 				.until(() -> this.nodes.stream()
-					.mapToInt((each) -> each.workerStatus().inFlight().get("default"))
+					.mapToInt((each) -> Internals.of(each).workerStatus().inFlight().get("default"))
 					.sum() == 3);
 			Loops.advance(OUTAGE, loops);
 			own.start();
 			Polling.await("both work again")
-				.until(() -> this.nodes.stream().allMatch((each) -> each.workerStatus().working()));
+				.until(() -> this.nodes.stream().allMatch((each) -> Internals.of(each).workerStatus().working()));
 			// For the test's own calls: the pool trusts connections for half a second,
 			// and
 			// the restart can be quicker.

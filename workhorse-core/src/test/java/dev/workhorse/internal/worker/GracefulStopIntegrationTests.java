@@ -17,6 +17,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.loop.HandlerInterrupts;
 import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
@@ -86,7 +87,8 @@ class GracefulStopIntegrationTests {
 		});
 		UUID blocked = jobs.remove(0);
 		Polling.await("jobs are claimed ahead")
-			.until(() -> this.waiting.get() == 1 && node.workerStatus().inFlight().getOrDefault("grace", 0) > 5);
+			.until(() -> this.waiting.get() == 1
+					&& Internals.of(node).workerStatus().inFlight().getOrDefault("grace", 0) > 5);
 		CompletableFuture<Void> stop = CompletableFuture.runAsync(() -> node.stop(Duration.ofHours(1)));
 		for (UUID job : jobs) {
 			assertThat(this.nodes.await(job, JobState.READY)).returns(0, JobDetails::attempt);
@@ -99,8 +101,8 @@ class GracefulStopIntegrationTests {
 		assertThat(this.nodes.job(blocked)).returns(JobState.RUNNING, JobDetails::state)
 			.returns(1, JobDetails::attempt);
 		// answers while it stops
-		assertThat(node.isRunning()).isTrue();
-		assertThat(node.workerStatus().working()).isFalse();
+		assertThat(Internals.of(node).isRunning()).isTrue();
+		assertThat(Internals.of(node).workerStatus().working()).isFalse();
 		assertThat(stop).isNotDone();
 		end.countDown();
 		stop.get(1, TimeUnit.MINUTES);
@@ -142,7 +144,7 @@ class GracefulStopIntegrationTests {
 			assertThat(released).returns(JobState.READY, JobDetails::state).returns(0, JobDetails::attempt);
 			assertThat(released.errors()).extracting(JobDetails.AttemptError::kind).containsExactly("attempt-released");
 		}
-		assertThat(node.jobs().workers()).isEmpty();
+		assertThat(Internals.of(node).jobs().workers()).isEmpty();
 		end.countDown();
 		this.nodes.start((builder) -> builder.workOn("left", 2).handler(handler("left", end, interrupted)));
 		for (UUID job : jobs) {
@@ -251,7 +253,7 @@ class GracefulStopIntegrationTests {
 		Polling.await("the handler").until(() -> this.waiting.get() == 1);
 		try (Logs logs = new Logs()) {
 			outage.begin();
-			Polling.await("noticed").until(() -> !node.workerStatus().working());
+			Polling.await("noticed").until(() -> !Internals.of(node).workerStatus().working());
 			Polling.await("a failed clean-up").until(() -> !logs.containing("Maintenance failed").isEmpty());
 			CompletableFuture<Void> stop = CompletableFuture.runAsync(() -> node.stop(Duration.ZERO));
 			Polling.await("the release").until(() -> !logs.containing("Releasing 1 jobs").isEmpty());
@@ -281,10 +283,11 @@ class GracefulStopIntegrationTests {
 				jobs.add(node.queue().enqueue("wait", (i == 0) ? "block" : "x", options.priority((i == 0) ? 9 : 0)));
 			}
 		});
-		Polling.await("jobs are claimed ahead").until(() -> node.workerStatus().inFlight().getOrDefault("wait", 0) > 5);
+		Polling.await("jobs are claimed ahead")
+			.until(() -> Internals.of(node).workerStatus().inFlight().getOrDefault("wait", 0) > 5);
 		this.nodes.start((builder) -> builder.workOn("wait", 1).handler(handler("wait", end, new AtomicInteger())));
 		this.nodes.advance(Duration.ofSeconds(1));
-		Polling.await("their release").until(() -> node.workerStatus().inFlight().get("wait") == 1);
+		Polling.await("their release").until(() -> Internals.of(node).workerStatus().inFlight().get("wait") == 1);
 		// polls find the jobs that the other node was not told of
 		NodeClock.thaw();
 		UUID blocked = jobs.remove(0);

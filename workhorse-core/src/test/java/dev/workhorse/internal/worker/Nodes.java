@@ -15,6 +15,7 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.worker.lease.Heartbeat;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
@@ -63,7 +64,7 @@ public final class Nodes implements AutoCloseable {
 		Workhorse node = customizer.apply(builder).build();
 		node.start();
 		this.running.add(node);
-		if (!node.hasStores() && node.workerStatus().working()) {
+		if (!Internals.of(node).hasStores() && Internals.of(node).workerStatus().working()) {
 			Loops loops = Loops.of(node);
 			this.workers.add(loops);
 			beatOften(loops.loop(Heartbeat.class));

@@ -20,13 +20,14 @@ import dev.workhorse.conductor.EmitOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.maintenance.RetentionSettings;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.schema.DatabaseWarnings;
 import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.internal.sql.SchemaName;
+import dev.workhorse.internal.view.DeadLetterGroup;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.DeadLetterFilter;
-import dev.workhorse.operations.DeadLetterGroup;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
@@ -145,7 +146,8 @@ class PlatformIntegrationTests {
 			exercise(node, "default");
 			UUID failed = node.queue().enqueue("fail", "x", EnqueueOptions.defaults().maxAttempts(1));
 			awaitState(node, failed, JobState.FAILED);
-			assertThat(node.jobs().deadLetterGroups(DeadLetterFilter.all())).extracting(DeadLetterGroup::errorMessage)
+			assertThat(Internals.of(node).jobs().deadLetterGroups(DeadLetterFilter.all()))
+				.extracting(DeadLetterGroup::errorMessage)
 				.containsExactly("Gebühr: 5 ?");
 			assertThat(this.logs.containing("encoding LATIN1")).hasSize(1);
 			stopNodes();
@@ -270,7 +272,7 @@ class PlatformIntegrationTests {
 	}
 
 	private static void exercise(Workhorse node, String queue) {
-		Polling.await().until(() -> node.workerStatus().listening());
+		Polling.await().until(() -> Internals.of(node).workerStatus().listening());
 		EnqueueOptions shortKey = keyed(database.unique("k")).queue(queue);
 		UUID single = node.queue().enqueue("echo", "Grüße", shortKey);
 		List<EnqueueResult> batch = node.queue()
@@ -282,7 +284,7 @@ class PlatformIntegrationTests {
 		EmitOptions once = EmitOptions.dedupeKey(database.unique("e"));
 		UUID event = node.conductor().emit("noted", "x", once);
 		assertThat(node.conductor().emit("noted", "x", once)).isEqualTo(event);
-		assertThat(node.jobs().statistics(Duration.ZERO).keys()).containsKey("idempotency");
+		assertThat(Internals.of(node).jobs().statistics(Duration.ZERO).keys()).containsKey("idempotency");
 		node.recurringJobs().put("daily", "echo", "x", Recurrence.every(Duration.ofDays(1)));
 		assertThat(node.recurringJobs().remove("daily")).isTrue();
 	}

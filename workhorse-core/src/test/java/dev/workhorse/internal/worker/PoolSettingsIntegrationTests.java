@@ -19,6 +19,7 @@ import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.Subscription;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
@@ -69,8 +70,8 @@ class PoolSettingsIntegrationTests {
 			node.start();
 			try {
 				runJobs(node, setting.name());
-				assertThat(node.jobs().workers()).isNotEmpty();
-				assertThat(node.jobs().statistics(Duration.ZERO).jobs()).isNotNull();
+				assertThat(Internals.of(node).jobs().workers()).isNotEmpty();
+				assertThat(Internals.of(node).jobs().statistics(Duration.ZERO).jobs()).isNotNull();
 			}
 			finally {
 				node.stop(Duration.ofSeconds(10));

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.worker.recording.ResultRecorder;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
@@ -91,7 +92,7 @@ public enum Waits {
 	 * results, as on a manual node, skip its wait for them.
 	 */
 	public static void stop(Workhorse node) {
-		if (!node.isRunning() || !waitsInVain(Loops.of(node))) {
+		if (!Internals.of(node).isRunning() || !waitsInVain(Loops.of(node))) {
 			node.stop(Duration.ZERO);
 			return;
 		}

@@ -10,7 +10,7 @@ import dev.workhorse.autoconfigure.internal.AllIssues;
 import dev.workhorse.autoconfigure.internal.AllIssues.StoreIssue;
 import dev.workhorse.internal.operations.attention.IssueOutline;
 import dev.workhorse.internal.operations.attention.Kind;
-import dev.workhorse.operations.UnhandledType;
+import dev.workhorse.internal.view.UnhandledType;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -7,8 +7,9 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 import dev.workhorse.autoconfigure.internal.AllIssues;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.WorkerStatus;
 import dev.workhorse.runtime.StoreStatus;
-import dev.workhorse.runtime.WorkerStatus;
 import dev.workhorse.runtime.Workhorse;
 
 /**
@@ -62,11 +63,11 @@ final class WorkhorseHealth {
 		if (!this.propertyWarnings.isEmpty()) {
 			details.accept("propertyWarnings", this.propertyWarnings);
 		}
-		if (this.workhorse.hasStores()) {
+		if (Internals.of(this.workhorse).hasStores()) {
 			addStores(details, this.workhorse.stores());
 		}
-		WorkerStatus status = this.workhorse.workerStatus();
-		Map<String, String> failing = this.workhorse.failingLoops();
+		WorkerStatus status = Internals.of(this.workhorse).workerStatus();
+		Map<String, String> failing = Internals.of(this.workhorse).failingLoops();
 		if (!failing.isEmpty()) {
 			details.accept("failingLoops", failing);
 		}
@@ -75,7 +76,7 @@ final class WorkhorseHealth {
 			addIssues(details);
 			return "UP";
 		}
-		if (!this.workhorse.isRunning()) {
+		if (!Internals.of(this.workhorse).isRunning()) {
 			details.accept("worker", "stopped");
 			return "OUT_OF_SERVICE";
 		}
@@ -91,7 +92,7 @@ final class WorkhorseHealth {
 	}
 
 	private void addIssues(BiConsumer<String, Object> details) {
-		if (this.workhorse.isRunning()) {
+		if (Internals.of(this.workhorse).isRunning()) {
 			new IssueDetails(this.issues.get()).addTo(details);
 		}
 	}
@@ -108,7 +109,8 @@ final class WorkhorseHealth {
 	}
 
 	private String whyDown(Map<String, String> failing) {
-		if (this.workhorse.hasStores() && this.workhorse.stores().stream().allMatch(StoreStatus::isStarting)) {
+		if (Internals.of(this.workhorse).hasStores()
+				&& this.workhorse.stores().stream().allMatch(StoreStatus::isStarting)) {
 			return "no job store has started yet";
 		}
 		return (failing.isEmpty() || failing.containsKey("heartbeat")) ? "heartbeat does not reach the database"

@@ -4,8 +4,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueueCount;
 
 /**
@@ -35,7 +35,7 @@ public final class CappedStates {
 				.filter((count) -> together.contains(count.state()))
 				.mapToLong(QueueCount::jobs)
 				.sum();
-			if (jobs >= Jobs.COUNT_LIMIT) {
+			if (jobs >= OperatorJobs.COUNT_LIMIT) {
 				capped.addAll(together);
 			}
 		}

@@ -11,7 +11,7 @@ import dev.workhorse.autoconfigure.metrics.JobGauges.StoreSnapshot;
 import dev.workhorse.internal.operations.attention.IssueFacts;
 import dev.workhorse.internal.operations.attention.IssueOutline;
 import dev.workhorse.internal.operations.attention.Kind;
-import dev.workhorse.runtime.WorkerStatus;
+import dev.workhorse.internal.view.WorkerStatus;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;

@@ -59,7 +59,7 @@ final class IssueFactsReader {
 		if (latest == null || latest.equals(this.examined)) {
 			return;
 		}
-		if (this.workhorse.hasStores()) {
+		if (Internals.of(this.workhorse).hasStores()) {
 			this.byStore = (latest.issues().isEmpty()) ? Map.of() : this.allStores.resultsByStore();
 		}
 		else if (!latest.issues().isEmpty() && this.reading.compareAndSet(false, true)) {
@@ -85,7 +85,7 @@ final class IssueFactsReader {
 	}
 
 	private Examined readCurrentStore() {
-		List<IssueOutline> issues = this.allIssues.latestOf(this.workhorse.currentStore().orElse(null));
+		List<IssueOutline> issues = this.allIssues.latestOf(Internals.of(this.workhorse).currentStore().orElse(null));
 		return new Examined(issues, Internals.of(this.workhorse).reports().issueWatch().facts(issues));
 	}
 

@@ -11,9 +11,9 @@ import dev.workhorse.autoconfigure.internal.BoundedTagValues;
 import dev.workhorse.autoconfigure.internal.CappedStates;
 import dev.workhorse.internal.operations.attention.IssueOutline;
 import dev.workhorse.internal.operations.attention.Kind;
+import dev.workhorse.internal.view.JobStatistics;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.operations.JobStatistics;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueueCount;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -234,14 +234,14 @@ final class JobGauges {
 	 */
 	private static Map<Tags, Double> cappedFlags(List<QueueCount> counts, boolean deadLetters) {
 		boolean jobs = !CappedStates.of(counts).isEmpty()
-				|| counts.stream().anyMatch((count) -> count.jobs() >= Jobs.COUNT_LIMIT);
+				|| counts.stream().anyMatch((count) -> count.jobs() >= OperatorJobs.COUNT_LIMIT);
 		long ready = counts.stream()
 			.filter((count) -> count.state() == JobState.READY)
 			.mapToLong(QueueCount::jobs)
 			.sum();
 		Map<Tags, Double> flags = new HashMap<>();
 		flags.put(Tags.of("gauge", "jobs"), (jobs) ? 1.0 : 0.0);
-		flags.put(Tags.of("gauge", "unhandled"), (ready >= Jobs.COUNT_LIMIT) ? 1.0 : 0.0);
+		flags.put(Tags.of("gauge", "unhandled"), (ready >= OperatorJobs.COUNT_LIMIT) ? 1.0 : 0.0);
 		flags.put(Tags.of("gauge", "dead-letters"), (deadLetters) ? 1.0 : 0.0);
 		return flags;
 	}

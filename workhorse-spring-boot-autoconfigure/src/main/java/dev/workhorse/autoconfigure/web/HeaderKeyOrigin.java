@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 import dev.workhorse.EnqueueKey;
-import dev.workhorse.KeyOrigin;
+import dev.workhorse.internal.api.KeyOrigin;
 import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 

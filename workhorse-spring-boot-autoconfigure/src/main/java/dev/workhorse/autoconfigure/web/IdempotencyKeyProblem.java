@@ -2,7 +2,7 @@ package dev.workhorse.autoconfigure.web;
 
 import java.net.URI;
 
-import dev.workhorse.Labeled;
+import dev.workhorse.internal.api.Labeled;
 
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;

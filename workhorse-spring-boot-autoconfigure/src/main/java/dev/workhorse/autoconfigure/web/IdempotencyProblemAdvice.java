@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueKeyBusyException;
 import dev.workhorse.Idempotency;
-import dev.workhorse.PrintableText;
+import dev.workhorse.internal.api.PrintableText;
 import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.workhorse.EnqueueKey;
-import dev.workhorse.KeyOrigin;
+import dev.workhorse.internal.api.KeyOrigin;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,6 +3,7 @@ package dev.workhorse.autoconfigure.web;
 import java.util.List;
 
 import dev.workhorse.autoconfigure.WorkhorseCustomizer;
+import dev.workhorse.internal.operations.reports.StarterWiring;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -51,7 +52,7 @@ public final class WorkhorseWebAutoConfiguration {
 	@Bean
 	@Order(0)
 	WorkhorseCustomizer workhorseKeyOriginCustomizer() {
-		return (builder) -> builder.keyOrigins(HeaderKeyOrigin::find);
+		return (builder) -> StarterWiring.of(builder).keyOrigins(HeaderKeyOrigin::find);
 	}
 
 	@Bean

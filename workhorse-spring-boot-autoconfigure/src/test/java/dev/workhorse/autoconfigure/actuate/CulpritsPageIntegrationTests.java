@@ -18,9 +18,9 @@ import dev.workhorse.Queue;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.operations.attention.NextStep;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Issue;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.PartPause;
 import dev.workhorse.operations.QueueLimits;
 import dev.workhorse.operations.QueuePart;
@@ -67,7 +67,7 @@ class CulpritsPageIntegrationTests {
 
 	private final JdbcTemplate jdbc = page.bean(JdbcTemplate.class);
 
-	private final Jobs jobs = page.bean(Jobs.class);
+	private final OperatorJobs jobs = page.bean(OperatorJobs.class);
 
 	@AutoClose
 	private final Deployment workers = new Deployment(page.bean(DataSource.class));

@@ -17,12 +17,13 @@ import dev.workhorse.RetryPolicy;
 import dev.workhorse.autoconfigure.WorkhorseCustomizer;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.internal.api.SearchCriteria;
+import dev.workhorse.internal.view.JobCatalog;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
-import dev.workhorse.operations.JobCatalog;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
@@ -54,7 +55,7 @@ class FindJobsPageIntegrationTests {
 	@BeforeAll
 	static void fillTheStore() {
 		Queue queue = page.bean(Queue.class);
-		Jobs jobs = page.bean(Jobs.class);
+		OperatorJobs jobs = page.bean(OperatorJobs.class);
 		UUID erased = invoice(1, "send", EnqueueOptions.idempotencyKey("mia@example.org-2031-000001").tags("mia"));
 		invoice(2, "send", EnqueueOptions.defaults());
 		invoice(3, "reject", EnqueueOptions.defaults());
@@ -63,7 +64,7 @@ class FindJobsPageIntegrationTests {
 		invoice(6, "send", EnqueueOptions.defaults().delay(HOUR.multipliedBy(5)));
 		invoice(7, "hang", EnqueueOptions.defaults());
 		Polling.await("each invoice in its state").until(() -> {
-			JobCatalog.Counts counts = jobs.catalog().count(JobSearch.all());
+			JobCatalog.Counts counts = jobs.catalog().count(SearchCriteria.ALL);
 			return counts.in(JobState.READY).jobs() == 0 && counts.in(JobState.RUNNING).jobs() == 1;
 		});
 		jobs.erase(JobSearch.all().among(List.of(erased)), ADA);
@@ -247,7 +248,7 @@ class FindJobsPageIntegrationTests {
 			browser.awaitText("6 jobs found.");
 		}
 		finally {
-			Jobs jobs = page.bean(Jobs.class);
+			OperatorJobs jobs = page.bean(OperatorJobs.class);
 			jobs.completeBulk(jobs.prepareBulk(BulkAction.purge(), JobSearch.all().among(List.of(late))).id(), ADA);
 		}
 	}

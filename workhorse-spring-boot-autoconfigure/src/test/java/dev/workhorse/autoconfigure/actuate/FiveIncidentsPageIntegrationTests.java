@@ -13,9 +13,9 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueuePart;
 import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
@@ -52,7 +52,7 @@ class FiveIncidentsPageIntegrationTests {
 
 	private final JdbcTemplate jdbc = page.bean(JdbcTemplate.class);
 
-	private final Jobs jobs = page.bean(Jobs.class);
+	private final OperatorJobs jobs = page.bean(OperatorJobs.class);
 
 	private final Deployment workers = new Deployment(page.bean(DataSource.class));
 

@@ -26,8 +26,8 @@ import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.internal.release.Release;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.runtime.Workhorse;
@@ -65,7 +65,7 @@ class IncidentPageIntegrationTests {
 
 	private final Queue queue = page.bean(Queue.class);
 
-	private final Jobs jobs = page.bean(Jobs.class);
+	private final OperatorJobs jobs = page.bean(OperatorJobs.class);
 
 	private final JdbcTemplate jdbc = page.bean(JdbcTemplate.class);
 

@@ -15,10 +15,10 @@ import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.handler.EventMatch;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.operations.attention.NextStep;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueuePart;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJobs;
@@ -55,7 +55,7 @@ class IssueRowsPageIntegrationTests {
 
 	private final JdbcTemplate jdbc = page.bean(JdbcTemplate.class);
 
-	private final Jobs jobs = page.bean(Jobs.class);
+	private final OperatorJobs jobs = page.bean(OperatorJobs.class);
 
 	private final Deployment workers = new Deployment(page.bean(DataSource.class));
 

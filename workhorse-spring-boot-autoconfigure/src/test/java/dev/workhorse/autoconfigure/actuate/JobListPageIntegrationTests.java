@@ -10,7 +10,6 @@ import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
 
-import dev.workhorse.Bounds;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.Queue;
@@ -21,13 +20,15 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.HandlerRetention;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.Subscription;
+import dev.workhorse.internal.api.Bounds;
 import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.maintenance.RetentionSettings;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.SearchHit;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJobs;
@@ -58,7 +59,7 @@ class JobListPageIntegrationTests {
 
 	private final Queue queue = page.bean(Queue.class);
 
-	private final Jobs jobs = page.bean(Jobs.class);
+	private final OperatorJobs jobs = page.bean(OperatorJobs.class);
 
 	@Test
 	void newJobSaysHowToSwitchItOn() throws Exception {
@@ -363,7 +364,7 @@ class JobListPageIntegrationTests {
 
 	private static void awaitSlots(int slots) {
 		Polling.await(slots + " slots")
-			.until(() -> page.bean(Workhorse.class).workerStatus().freeSlots().get("exports") == slots);
+			.until(() -> Internals.of(page.bean(Workhorse.class)).workerStatus().freeSlots().get("exports") == slots);
 	}
 
 	private static void finish(Browser browser, String button, String result) throws Exception {

@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
-import dev.workhorse.Bounds;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.autoconfigure.WorkhorseCustomizer;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.api.Bounds;
+import dev.workhorse.internal.view.OperatorJobs;
+import dev.workhorse.internal.view.PausedQueue;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.operations.Jobs;
-import dev.workhorse.operations.PausedQueue;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.testsupport.Browser;
@@ -72,7 +72,7 @@ class NamesPageIntegrationTests {
 
 	private static ConfigurableApplicationContext shop;
 
-	private static Jobs jobs;
+	private static OperatorJobs jobs;
 
 	private static Browser browser;
 
@@ -94,7 +94,7 @@ class NamesPageIntegrationTests {
 					"management.endpoint.workhorse.startable-types=" + AWKWARD)
 			.initializers((context) -> context.getBeanFactory().registerSingleton("handler", handler))
 			.run();
-		jobs = shop.getBean(Jobs.class);
+		jobs = shop.getBean(OperatorJobs.class);
 		browser = Browser.shared();
 		open("overview");
 		browser.awaitText("Please sign in");

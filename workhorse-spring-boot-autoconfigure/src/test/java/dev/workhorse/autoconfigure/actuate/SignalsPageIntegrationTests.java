@@ -29,11 +29,14 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.internal.handler.SignalPayloadValidator;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.StarterWiring;
+import dev.workhorse.internal.view.OperatorWorkflows;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.TimelineEntry;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
@@ -71,19 +74,21 @@ class SignalsPageIntegrationTests {
 
 	private static Workhorse worker;
 
-	private final Workflows workflows = page.bean(Workflows.class);
+	private final OperatorWorkflows workflows = page.bean(OperatorWorkflows.class);
 
 	@BeforeAll
 	static void startTheNodeWithTheHandlers() {
 		// The page's node has no handler, and its mapper does not rename members.
-		worker = Workhorse.builder(page.bean(DataSource.class))
+		WorkhorseBuilder builder = Workhorse.builder(page.bean(DataSource.class))
 			.codec(new Jackson2PayloadCodec(JsonMapper.builder()
 				.findAndAddModules()
 				.propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
 				.disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS,
 						SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
-				.build()))
-			.answerValidator(new SignalPayloadValidator(page.context().getAutowireCapableBeanFactory()))
+				.build()));
+		StarterWiring.of(builder)
+			.answerValidator(new SignalPayloadValidator(page.context().getAutowireCapableBeanFactory()));
+		worker = builder
 			.handler(HandlerDefinition.of("refund", Object.class,
 					(refund, job) -> job.awaitSignal("review", Review.class, DAYS).toString()))
 			.handler(HandlerDefinition.of("expense.approve", Object.class,

@@ -160,8 +160,8 @@ class StoresIntegrationTests {
 		}
 		send(request("workhorse/queues/mail?store=acme").header("Content-Type", "application/json")
 			.POST(HttpRequest.BodyPublishers.ofString("{\"action\":\"pause\",\"by\":\"test\",\"reason\":\"test\"}")));
-		assertThat(workhorse.inStore("acme", workhorse.jobs()::pausedQueues)).hasSize(1);
-		assertThat(workhorse.inStore("globex", workhorse.jobs()::pausedQueues)).isEmpty();
+		assertThat(workhorse.inStore("acme", workhorse.jobs()::pauses)).hasSize(1);
+		assertThat(workhorse.inStore("globex", workhorse.jobs()::pauses)).isEmpty();
 	}
 
 	@Test

@@ -18,6 +18,7 @@ import dev.workhorse.autoconfigure.internal.AllIssues;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.RetryLaterException;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobState;
@@ -96,7 +97,7 @@ class TenantPageIntegrationTests {
 		browser.click("Retry all now");
 		page.completeBulkAction("Run 10 jobs now");
 		Polling.await("the jobs")
-			.until(() -> this.workhorse.inStore("zenith", this.workhorse.jobs()::countFinished)
+			.until(() -> this.workhorse.inStore("zenith", Internals.of(this.workhorse).jobs()::countFinished)
 				.getOrDefault(JobState.SUCCEEDED, 0L) == 10);
 		browser.awaitText("Everything is on time");
 

@@ -12,8 +12,9 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.autoconfigure.internal.AllIssues;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.schema.JobSchema;
-import dev.workhorse.operations.UnhandledType;
+import dev.workhorse.internal.view.UnhandledType;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
@@ -45,9 +46,9 @@ class WorkhorseHealthIndicatorIntegrationTests {
 			workhorse.prepareSchema();
 			assertThat(indicator.health()).isEqualTo(Health.outOfService().withDetail("worker", "stopped").build());
 			workhorse.start();
-			Polling.await("listening").until(() -> workhorse.workerStatus().listening());
+			Polling.await("listening").until(() -> Internals.of(workhorse).workerStatus().listening());
 			assertThat(indicator.health().getStatus()).isEqualTo(Status.UP);
-			Polling.await("looked for jobs").until(() -> workhorse.workerStatus().sincePoll() != null);
+			Polling.await("looked for jobs").until(() -> Internals.of(workhorse).workerStatus().sincePoll() != null);
 			Map<String, Object> details = awaitIssues(indicator::health);
 			assertThat(details).containsEntry("worker", "working")
 				.containsEntry("wakeUp", "listening")
@@ -55,7 +56,7 @@ class WorkhorseHealthIndicatorIntegrationTests {
 				.containsEntry("unreadablePayloads", Map.of())
 				.containsEntry("schemaVersion", JobSchema.VERSION)
 				.containsEntry("queues", Map.of("default", 0))
-				.containsEntry("types", workhorse.workerStatus().types());
+				.containsEntry("types", Internals.of(workhorse).workerStatus().types());
 			assertThat(Duration.parse((String) details.get("sinceLastPoll"))).isLessThan(Duration.ofMinutes(1));
 			server.stop();
 			Health down = Polling.await("down")
@@ -70,7 +71,7 @@ class WorkhorseHealthIndicatorIntegrationTests {
 		try (TestDatabase database = TestJobStore.migratedDatabase()) {
 			Workhorse workhorse = workhorse(database.dataSource(), true);
 			workhorse.start();
-			Polling.await("working").until(() -> !workhorse.jobs().workers().isEmpty());
+			Polling.await("working").until(() -> !Internals.of(workhorse).jobs().workers().isEmpty());
 			workhorse.queue().enqueue("of the next version", 1);
 			WorkhorseHealthIndicator indicator = indicator(workhorse);
 			List<UnhandledType> one = List.of(new UnhandledType("default", "of the next version", 1));
@@ -94,7 +95,7 @@ class WorkhorseHealthIndicatorIntegrationTests {
 			}
 			new JdbcTemplate(database.dataSource()).update(
 					"update workhorse.recurring_job set unsuccessful_since = '2026-01-01T06:00Z' where name = 'failing'");
-			Polling.await("working").until(() -> workhorse.workerStatus().working());
+			Polling.await("working").until(() -> Internals.of(workhorse).workerStatus().working());
 			assertThat(awaitIssues(() -> indicator(workhorse).health())).containsEntry("recurringJobs",
 					List.of("failing has not succeeded since 2026-01-01T06:00:00Z"));
 			workhorse.stop(Duration.ZERO);
@@ -124,7 +125,7 @@ class WorkhorseHealthIndicatorIntegrationTests {
 			assertThat(dataSource.getConnectionTimeout()).isGreaterThan(PATIENCE.toMillis());
 			Workhorse workhorse = workhorse(dataSource, true);
 			workhorse.start();
-			Polling.await("working").until(() -> !workhorse.jobs().workers().isEmpty());
+			Polling.await("working").until(() -> !Internals.of(workhorse).jobs().workers().isEmpty());
 			proxy.refuse();
 			long start = System.nanoTime();
 			indicator(workhorse).health();

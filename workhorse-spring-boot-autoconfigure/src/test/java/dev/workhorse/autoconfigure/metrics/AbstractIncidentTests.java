@@ -170,7 +170,7 @@ abstract class AbstractIncidentTests {
 
 	static String gaugesOf(Workhorse node) {
 		PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-		node.jobs().statistics(Duration.ZERO);
+		Internals.of(node).jobs().statistics(Duration.ZERO);
 		AllIssues issues = new AllIssues(node);
 		issues.readAndCache();
 		JobStatisticsPoller poller = new JobStatisticsPoller(node, issues, registry,

@@ -182,7 +182,7 @@ class HealthyWeekIntegrationTests {
 	private void sendTheNewsletter() {
 		enqueue("newsletter", 500, PLAIN);
 		pass(STEP);
-		assertThat(this.web.jobs().countAwaitingRetry()).containsEntry("default", 10L);
+		assertThat(Internals.of(this.web).jobs().countAwaitingRetry()).containsEntry("default", 10L);
 		pass(STEP.multipliedBy(3));
 	}
 
@@ -287,7 +287,7 @@ class HealthyWeekIntegrationTests {
 
 	// Refreshes the shared counts first, which the poller would reuse for its interval.
 	private String scrape() {
-		this.web.jobs().statistics(Duration.ZERO);
+		Internals.of(this.web).jobs().statistics(Duration.ZERO);
 		this.gauges.poll();
 		return this.registry.scrape();
 	}

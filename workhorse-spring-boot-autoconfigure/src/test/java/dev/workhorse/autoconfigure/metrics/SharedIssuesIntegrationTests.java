@@ -4,6 +4,7 @@ import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.autoconfigure.internal.AllIssues;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
@@ -35,7 +36,8 @@ class SharedIssuesIntegrationTests {
 				HealthIndicator health = context.getBean("workhorseHealthContributor", HealthIndicator.class);
 				MeterRegistry registry = context.getBean(MeterRegistry.class);
 				Polling.await("the first read").until(() -> registry.find("workhorse.nodes").gauge() != null);
-				Polling.await("working").until(() -> context.getBean(Workhorse.class).workerStatus().working());
+				Polling.await("working")
+					.until(() -> Internals.of(context.getBean(Workhorse.class)).workerStatus().working());
 
 				context.getBean(Queue.class).enqueue("first", 1);
 				Polling.await("the first check's own read")

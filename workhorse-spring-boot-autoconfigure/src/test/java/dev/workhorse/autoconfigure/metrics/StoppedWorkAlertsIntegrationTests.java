@@ -15,10 +15,11 @@ import dev.workhorse.RetryPolicy;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.RetryLaterException;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.JobSearch;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueuePart;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Workhorse;
@@ -57,7 +58,7 @@ class StoppedWorkAlertsIntegrationTests extends AbstractIncidentTests {
 
 	private static final EnqueueOptions TIMED = in(QUEUE).executionTimeout(Duration.ofMillis(50));
 
-	private final Jobs jobs = this.web.jobs();
+	private final OperatorJobs jobs = Internals.of(this.web).jobs();
 
 	private final AlertReplay replay = new AlertReplay();
 

@@ -2,7 +2,7 @@ package dev.workhorse.docs.shipping
 
 import dev.workhorse.ConcurrencyKey
 import dev.workhorse.EnqueueOptions
-import dev.workhorse.PayloadType
+import dev.workhorse.internal.api.PayloadType
 import dev.workhorse.Queue
 import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration
 import dev.workhorse.event.DurableEventListener

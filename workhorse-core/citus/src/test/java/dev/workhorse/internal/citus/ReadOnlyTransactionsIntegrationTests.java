@@ -14,6 +14,7 @@ import dev.workhorse.Debounce;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobFilter;
@@ -135,7 +136,7 @@ class ReadOnlyTransactionsIntegrationTests {
 			return null;
 		}
 		if (parameter.getName().equals("digest")) {
-			return node.jobs().liveKeys(1).get(0).digest();
+			return Internals.of(node).jobs().liveKeys(1).get(0).digest();
 		}
 		Map<Class<?>, Object> values = Map.of(UUID.class, job, Collection.class, jobs, String.class, "default",
 				int.class, 10, JobFilter.class, JobFilter.all(), JobSearch.class, JobSearch.all(),

@@ -1,11 +1,9 @@
 package dev.workhorse.internal.operations.attention;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 import dev.workhorse.operations.Issue;
@@ -36,27 +34,6 @@ public record Finding(Kind kind, Issue issue, Advice advice, @Nullable Culprit c
 		return new Finding(kind,
 				new FoundIssue(kind.label(), isError, summary, advice.text(), 1, false, null, null, null, List.of()),
 				advice, null, null);
-	}
-
-	/**
-	 * Return the finding of an issue from {@code Jobs.issues()}. An application's own
-	 * bean may have wrapped or created it.
-	 */
-	public static Finding from(Issue issue) {
-		return new Finding(issue.details(Kind.class).orElseGet(() -> Kind.of(issue)), issue,
-				issue.details(Advice.class).orElseGet(() -> NextStep.OF_APPLICATION.advice(issue.nextStep())),
-				issue.details(Culprit.class).orElse(null), issue.details(Backlog.class).orElse(null));
-	}
-
-	/**
-	 * Return the issue for an application, so that {@link #from} can restore this
-	 * finding.
-	 */
-	public Issue toApi() {
-		List<Object> hidden = new ArrayList<>(List.of(this.kind, this.advice));
-		Optional.ofNullable(this.culprit).ifPresent(hidden::add);
-		Optional.ofNullable(this.backlog).ifPresent(hidden::add);
-		return issueWith(this.advice, new Sources(sources(), hidden));
 	}
 
 	static String formatCount(long count, boolean capped) {

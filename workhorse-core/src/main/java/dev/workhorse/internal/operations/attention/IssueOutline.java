@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
-import dev.workhorse.operations.ErrorGroup;
+import dev.workhorse.internal.view.ErrorGroup;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.QueuePause;
 import dev.workhorse.operations.VacuumBlocker;

@@ -10,8 +10,8 @@ import java.util.UUID;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.JobHold;
-import dev.workhorse.operations.Jobs;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
@@ -32,7 +32,8 @@ final class LateQueueCauses {
 	 * @param oldest the job to examine instead of the first ready one, for the queues in
 	 * which some ready jobs do not count as late
 	 */
-	LateQueueCauses(CallerTransaction transaction, Jobs jobs, Collection<String> queues, Map<String, UUID> oldest) {
+	LateQueueCauses(CallerTransaction transaction, OperatorJobs jobs, Collection<String> queues,
+			Map<String, UUID> oldest) {
 		if (queues.isEmpty()) {
 			return;
 		}

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import dev.workhorse.internal.view.UnhandledType;
+import dev.workhorse.internal.view.WorkerNode;
 import dev.workhorse.operations.DeclaredSubscription;
-import dev.workhorse.operations.UnhandledType;
-import dev.workhorse.operations.WorkerNode;
 
 /**
  * Says what to do about due jobs that no live node would take. A name may be misspelled,

@@ -11,7 +11,7 @@ import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
-import dev.workhorse.operations.ErrorGroup;
+import dev.workhorse.internal.view.ErrorGroup;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 

@@ -7,7 +7,7 @@ import java.util.List;
 
 import dev.workhorse.internal.operations.attention.RecentSuccesses.ExpectedSuccesses;
 import dev.workhorse.internal.operations.query.BlockedReasons;
-import dev.workhorse.operations.ErrorGroup;
+import dev.workhorse.internal.view.ErrorGroup;
 
 /**
  * Decides how serious each group of retrying jobs (those with the same type and error)

@@ -27,10 +27,6 @@ public final class Urgencies {
 		this.queuesKeptPaused = queuesKeptPaused;
 	}
 
-	public static Urgencies withoutFacts(List<Finding> findings) {
-		return new Urgencies(findings, IssueFacts.unknown(List.of()), Set.of());
-	}
-
 	public Urgency of(Finding finding) {
 		if (finding.kind() == Kind.HANGING) {
 			return (isLate(finding.issue().queue())) ? Urgency.STOPPED : Urgency.ATTENTION;

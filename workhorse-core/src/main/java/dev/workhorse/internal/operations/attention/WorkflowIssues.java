@@ -6,8 +6,8 @@ import java.util.stream.Collectors;
 
 import dev.workhorse.internal.operations.query.OpenWorkflows;
 import dev.workhorse.internal.operations.query.OpenWorkflows.StuckWorkflows;
+import dev.workhorse.internal.view.LingeringHandler;
 import dev.workhorse.operations.Excerpt;
-import dev.workhorse.operations.LingeringHandler;
 import dev.workhorse.operations.QueuePause;
 
 /**

@@ -9,6 +9,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.api.SearchCriteria;
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.loop.Deadline;
 import dev.workhorse.internal.operations.bulk.CountPosition.Stage;
@@ -19,7 +20,6 @@ import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.Consequence;
 import dev.workhorse.operations.DeadLetterFilter;
-import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.Page;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +62,7 @@ public final class BulkCounts {
 		this.erasures = new ErasureSelection(transaction, hasher, this.selection, this.sideEffects);
 	}
 
-	BulkProgress count(BulkAction request, JobSearch search) {
+	BulkProgress count(BulkAction request, SearchCriteria search) {
 		return countAll(plan(request, search));
 	}
 
@@ -74,7 +74,7 @@ public final class BulkCounts {
 		return countAll(plan(request, candidates));
 	}
 
-	ErasureCount countErasure(JobSearch search) {
+	ErasureCount countErasure(SearchCriteria search) {
 		return countAll(planErasure(search));
 	}
 
@@ -102,7 +102,7 @@ public final class BulkCounts {
 	 * Count for about the given time, and for at least one page of jobs.
 	 * @param unfinished the action whose count to continue, or {@code null} to begin
 	 */
-	public PartialCount countSome(BulkAction request, JobSearch search, @Nullable UUID unfinished, Duration time) {
+	public PartialCount countSome(BulkAction request, SearchCriteria search, @Nullable UUID unfinished, Duration time) {
 		return run(plan(request, search), unfinished, Deadline.after(time)::hasPassed);
 	}
 
@@ -111,10 +111,9 @@ public final class BulkCounts {
 		return run(plan(request, filter), unfinished, Deadline.after(time)::hasPassed);
 	}
 
-	Candidates jobsMatching(BulkAction.Kind kind, JobSearch search) {
+	Candidates jobsMatching(BulkAction.Kind kind, SearchCriteria search) {
 		JobScanner.Source source = (actsOnDeadLetters(kind)) ? JobScanner.Source.DEAD_LETTERS : JobScanner.Source.LIVE;
-		return new Candidates(search.filter().queue(),
-				(after) -> this.scanner.readPageOfMatches(search, source, after));
+		return new Candidates(search.queue(), (after) -> this.scanner.readPageOfMatches(search, source, after));
 	}
 
 	/**
@@ -125,7 +124,7 @@ public final class BulkCounts {
 		return new Candidates(filter.queue(), this.deadLetters.matching(filter, kind, retryDigest));
 	}
 
-	private Plan<?> plan(BulkAction request, JobSearch search) {
+	private Plan<?> plan(BulkAction request, SearchCriteria search) {
 		if (request.kind() == BulkAction.Kind.ERASE) {
 			return planErasure(search);
 		}
@@ -138,9 +137,9 @@ public final class BulkCounts {
 		return plan(request, candidates);
 	}
 
-	private Plan<ErasureCount> planErasure(JobSearch search) {
+	private Plan<ErasureCount> planErasure(SearchCriteria search) {
 		this.erasures.requirePossible(search);
-		return new Plan<>(BulkAction.erase(), ErasureSelection.OPERATION_NAME, search.filter().queue(),
+		return new Plan<>(BulkAction.erase(), ErasureSelection.OPERATION_NAME, search.queue(),
 				(action) -> this.erasures.exactMatches(search, action), false,
 				(action) -> this.erasures.finish(search, action));
 	}

@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.workhorse.Labeled;
+import dev.workhorse.internal.api.Labeled;
 import org.jspecify.annotations.Nullable;
 
 /**

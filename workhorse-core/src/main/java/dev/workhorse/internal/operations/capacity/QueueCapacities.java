@@ -10,7 +10,7 @@ import dev.workhorse.internal.operations.control.QueueOverrides;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
-import dev.workhorse.operations.QueueTuning;
+import dev.workhorse.internal.view.QueueTuning;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 

@@ -1,6 +1,6 @@
 package dev.workhorse.internal.operations.capacity;
 
-import dev.workhorse.operations.QueueTuning;
+import dev.workhorse.internal.view.QueueTuning;
 
 /**
  * The slots and limits of a queue on all live nodes.

@@ -8,9 +8,9 @@ import dev.workhorse.internal.sql.AuditValues;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.view.LingeringHandler;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.operations.Audit;
-import dev.workhorse.operations.LingeringHandler;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 

@@ -12,17 +12,17 @@ import java.util.Map;
 import java.util.Set;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.api.Bounds;
 import dev.workhorse.internal.json.LimitsJson;
 import dev.workhorse.internal.sql.AuditValues;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.view.QueueTuning;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.QueueLimits;
-import dev.workhorse.operations.QueueTuning;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 

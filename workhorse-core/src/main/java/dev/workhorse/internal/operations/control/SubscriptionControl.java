@@ -1,6 +1,6 @@
 package dev.workhorse.internal.operations.control;
 
-import dev.workhorse.Bounds;
+import dev.workhorse.internal.api.Bounds;
 import dev.workhorse.internal.sql.AuditValues;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;

@@ -13,17 +13,17 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.api.Bounds;
 import dev.workhorse.internal.job.BatchScan;
 import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.view.QueueTuning;
 import dev.workhorse.operations.JobHold;
 import dev.workhorse.operations.QueueLimits;
-import dev.workhorse.operations.QueueTuning;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;

@@ -4,7 +4,7 @@ import java.util.List;
 
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
-import dev.workhorse.operations.ErrorGroup;
+import dev.workhorse.internal.view.ErrorGroup;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-import dev.workhorse.Bounds;
+import dev.workhorse.internal.api.Bounds;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.view.DeadLetterGroup;
+import dev.workhorse.internal.view.ErrorGroup;
 import dev.workhorse.operations.DeadLetter;
 import dev.workhorse.operations.DeadLetterFilter;
-import dev.workhorse.operations.DeadLetterGroup;
-import dev.workhorse.operations.ErrorGroup;
 import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.Page;
 import org.jspecify.annotations.Nullable;

@@ -10,9 +10,9 @@ import java.util.stream.LongStream;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
-import dev.workhorse.operations.ErrorGroup;
+import dev.workhorse.internal.view.ErrorGroup;
+import dev.workhorse.internal.view.JobActivity;
 import dev.workhorse.operations.Excerpt;
-import dev.workhorse.operations.JobActivity;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;

@@ -11,8 +11,8 @@ import java.time.temporal.ValueRange;
 import java.util.List;
 import java.util.UUID;
 
-import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.api.Bounds;
 import dev.workhorse.operations.Page;
 import org.jspecify.annotations.Nullable;
 

@@ -10,8 +10,8 @@ import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.view.SentSignal;
 import dev.workhorse.operations.Page;
-import dev.workhorse.workflow.SentSignal;
 import org.jspecify.annotations.Nullable;
 
 /**

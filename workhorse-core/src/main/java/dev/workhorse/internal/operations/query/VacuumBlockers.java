@@ -3,7 +3,7 @@ package dev.workhorse.internal.operations.query;
 import java.time.Instant;
 import java.util.Optional;
 
-import dev.workhorse.PrintableText;
+import dev.workhorse.internal.api.PrintableText;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;

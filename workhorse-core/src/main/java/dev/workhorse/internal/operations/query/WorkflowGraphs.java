@@ -20,8 +20,8 @@ import dev.workhorse.internal.operations.query.WorkflowLayout.MergedNode;
 import dev.workhorse.internal.operations.query.WorkflowLayout.Vertex;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.view.WorkflowGraph;
 import dev.workhorse.operations.JobHold;
-import dev.workhorse.workflow.WorkflowGraph;
 import dev.workhorse.workflow.WorkflowJob;
 import org.jspecify.annotations.Nullable;
 

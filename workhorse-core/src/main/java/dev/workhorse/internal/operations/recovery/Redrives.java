@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 
-import dev.workhorse.Bounds;
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueIdempotencyConflictException.Conflict;
 import dev.workhorse.EnqueueKey;
+import dev.workhorse.internal.api.Bounds;
 import dev.workhorse.internal.key.KeyDigest;
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.key.KeySpace;

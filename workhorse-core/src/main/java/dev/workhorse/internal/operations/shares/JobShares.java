@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
-import dev.workhorse.operations.ErrorGroup;
-import dev.workhorse.operations.UnhandledType;
+import dev.workhorse.internal.view.ErrorGroup;
+import dev.workhorse.internal.view.UnhandledType;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;

@@ -1,6 +1,6 @@
 package dev.workhorse.internal.operations.shares;
 
-import dev.workhorse.PrintableText;
+import dev.workhorse.internal.api.PrintableText;
 import dev.workhorse.operations.QueuePart;
 
 /**

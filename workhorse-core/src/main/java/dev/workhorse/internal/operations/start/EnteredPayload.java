@@ -2,7 +2,7 @@ package dev.workhorse.internal.operations.start;
 
 import java.util.Objects;
 
-import dev.workhorse.PayloadType;
+import dev.workhorse.internal.api.PayloadType;
 import dev.workhorse.internal.job.PreparedPayload;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,7 @@ record EnteredPayload(@Nullable Object value, @Nullable String json, @Nullable O
 
 	PreparedPayload forNewJob(StartOptions options) {
 		String entered = options.concurrencyKey();
-		return withKey((entered != null) ? entered : PayloadType.Internal.concurrencyKey(this.value));
+		return withKey((entered != null) ? entered : PayloadType.concurrencyKey(this.value));
 	}
 
 	/**
@@ -30,13 +30,13 @@ record EnteredPayload(@Nullable Object value, @Nullable String json, @Nullable O
 		if (original.concurrencyKeyWasOption()) {
 			return withKey(inherited);
 		}
-		String declared = PayloadType.Internal.concurrencyKey(this.value);
+		String declared = PayloadType.concurrencyKey(this.value);
 		return withKey((inherited != null && isUnedited(declared)) ? inherited : declared);
 	}
 
 	private boolean isUnedited(@Nullable String declared) {
 		try {
-			return Objects.equals(declared, PayloadType.Internal.concurrencyKey(this.unedited));
+			return Objects.equals(declared, PayloadType.concurrencyKey(this.unedited));
 		}
 		catch (RuntimeException ex) {
 			// The original's payload gives no valid key, so the operator has corrected

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 import dev.workhorse.EnqueueOptions;
-import dev.workhorse.JobField;
 import dev.workhorse.RetryPolicy;
+import dev.workhorse.internal.api.JobField;
 import dev.workhorse.internal.job.RunOptions;
 import dev.workhorse.internal.observation.TraceContext;
 import dev.workhorse.internal.sql.SqlValues;

@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.util.UUID;
 
 import dev.workhorse.EnqueueOptions;
-import dev.workhorse.JobField;
+import dev.workhorse.internal.api.JobField;
 import dev.workhorse.internal.job.RunOptions;
 import dev.workhorse.internal.operations.start.StartResult.Outcome;
 import org.jspecify.annotations.Nullable;

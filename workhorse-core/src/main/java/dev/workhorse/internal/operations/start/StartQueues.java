@@ -9,12 +9,12 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import dev.workhorse.JobField;
 import dev.workhorse.JobOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.Subscription;
+import dev.workhorse.internal.api.JobField;
 import dev.workhorse.internal.job.TypeDefaults;
-import dev.workhorse.operations.Jobs;
+import dev.workhorse.internal.view.OperatorJobs;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StartQueues {
 
-	private final Jobs jobs;
+	private final OperatorJobs jobs;
 
 	private final TypeDefaults types;
 
 	private final Supplier<Map<String, HandlerDefinition>> handlers;
 
-	public StartQueues(Jobs jobs, TypeDefaults types, Supplier<Map<String, HandlerDefinition>> handlers) {
+	public StartQueues(OperatorJobs jobs, TypeDefaults types, Supplier<Map<String, HandlerDefinition>> handlers) {
 		this.jobs = jobs;
 		this.types = types;
 		this.handlers = handlers;

@@ -3,9 +3,9 @@ package dev.workhorse.internal.worker.attempt;
 import java.time.Duration;
 import java.util.List;
 
-import dev.workhorse.PrintableText;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.SwallowedSuspensionException;
+import dev.workhorse.internal.api.PrintableText;
 import dev.workhorse.internal.durable.Suspension;
 import dev.workhorse.internal.observation.Causes;
 import org.jspecify.annotations.Nullable;

@@ -11,7 +11,7 @@ import java.util.Map;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.workhorse.PrintableText;
+import dev.workhorse.internal.api.PrintableText;
 import dev.workhorse.internal.handler.CurrentCall;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import org.jspecify.annotations.Nullable;

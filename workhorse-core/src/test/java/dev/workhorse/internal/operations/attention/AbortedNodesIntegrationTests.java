@@ -12,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.LingeringHandler;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.lease.Heartbeat;
 import dev.workhorse.internal.worker.recording.ResultRecorder;
@@ -19,7 +21,6 @@ import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
-import dev.workhorse.operations.LingeringHandler;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
@@ -135,7 +136,7 @@ class AbortedNodesIntegrationTests extends AbstractProviderTests {
 		Jobs operator = ((sameNode) ? worker
 				: this.fleet.start(this.database.builder().workOn("other", 1).handler(working("other"))))
 			.jobs();
-		Polling.await("notifications").until(() -> worker.workerStatus().listening());
+		Polling.await("notifications").until(() -> Internals.of(worker).workerStatus().listening());
 		hang(1, enqueue(1));
 		this.database.jdbc().update("update workhorse.job_run set ahead = true");
 

@@ -10,6 +10,9 @@ import java.util.stream.IntStream;
 
 import com.example.mail.Provider;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.LingeringHandler;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
@@ -17,8 +20,6 @@ import dev.workhorse.operations.HangingJobs;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
-import dev.workhorse.operations.Jobs;
-import dev.workhorse.operations.LingeringHandler;
 import dev.workhorse.runtime.WorkhorseBuilder;
 import org.junit.jupiter.api.AfterEach;
 
@@ -37,7 +38,7 @@ abstract class AbstractProviderTests extends AbstractFleetTests {
 
 	final Provider provider = new Provider();
 
-	final Jobs jobs = this.web.jobs();
+	final OperatorJobs jobs = Internals.of(this.web).jobs();
 
 	final List<String> begun = new CopyOnWriteArrayList<>();
 

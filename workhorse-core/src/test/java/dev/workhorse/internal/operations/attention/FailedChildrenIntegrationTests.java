@@ -10,9 +10,10 @@ import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.ChildFailedException;
 import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.DeadLetterFilter;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueuePart;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +35,7 @@ class FailedChildrenIntegrationTests extends AbstractFleetTests {
 
 	private static final QueuePart MAILS = QueuePart.ofType("default", "mail");
 
-	private final Jobs jobs = this.web.jobs();
+	private final OperatorJobs jobs = Internals.of(this.web).jobs();
 
 	private final AtomicBoolean repaired = new AtomicBoolean();
 

@@ -5,6 +5,7 @@ import java.util.stream.IntStream;
 
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Idempotency;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import org.junit.jupiter.api.Test;
@@ -56,7 +57,7 @@ class GrowingKeysIntegrationTests extends AbstractFleetTests {
 	}
 
 	private long heldKeysAfterMaintenance() {
-		long keys = this.web.jobs().statistics(Duration.ZERO).keys().get("idempotency");
+		long keys = Internals.of(this.web).jobs().statistics(Duration.ZERO).keys().get("idempotency");
 		// The worker's own maintenance may have the lock, and then this run does nothing.
 		this.fleet.workUntil(() -> {
 			Loops.of(this.worker).maintain();

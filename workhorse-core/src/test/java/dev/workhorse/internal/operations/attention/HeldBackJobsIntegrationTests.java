@@ -10,7 +10,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.HandlerDefinition;
-import dev.workhorse.operations.LingeringHandler;
+import dev.workhorse.internal.view.LingeringHandler;
 import dev.workhorse.operations.QueuePart;
 import dev.workhorse.recurring.Recurrence;
 import org.junit.jupiter.api.Tag;

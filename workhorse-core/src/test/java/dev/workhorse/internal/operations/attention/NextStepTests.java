@@ -55,7 +55,6 @@ class NextStepTests {
 				+ Files.readString(WITH_BACKLOGS) + Files.readString(WITH_SUBSCRIBERS) + Files.readString(WITH_CHILDREN)
 				+ Files.readString(WITH_TRIGGERS);
 		assertThat(NextStep.values()).as("steps that no test follows")
-			.filteredOn((step) -> step != NextStep.OF_APPLICATION)
 			.filteredOn((step) -> !Pattern.compile("(NextStep\\.|, )" + step.name() + "\\b").matcher(tests).find())
 			.isEmpty();
 	}

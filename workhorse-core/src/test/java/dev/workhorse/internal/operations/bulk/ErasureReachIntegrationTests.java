@@ -11,6 +11,7 @@ import dev.workhorse.EnqueueRequest;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.handler.LeaseLostException;
 import dev.workhorse.handler.RetryLaterException;
+import dev.workhorse.internal.api.SearchCriteria;
 import dev.workhorse.internal.operations.AbstractRecoveryTests;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
@@ -103,7 +104,8 @@ class ErasureReachIntegrationTests extends AbstractRecoveryTests {
 		UUID job = this.node.queue().enqueue("work", (asKey) ? Map.of(stored, 1) : Map.of("note", stored));
 		this.node.queue().enqueue("work", Map.of("maximum", "李娜"));
 		JobSearch search = JobSearch.all().matching(text);
-		assertThat(this.jobs.erase(search.inPayloads((path, value) -> false), GRACE))
+		assertThat(
+				this.jobs.prepareBulk(BulkAction.erase(), SearchCriteria.of(search).inPayloads((path, value) -> false)))
 			.extracting(BulkProgress::total, BulkProgress::lookalikes)
 			.containsOnly(0L);
 		if (asKey) {

@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.stream.LongStream;
 
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.internal.api.Bounds;
 import dev.workhorse.internal.operations.query.DeadLetters;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
@@ -101,9 +102,14 @@ class LetterSelectionIntegrationTests {
 	}
 
 	private DeadLetterFilter drawFilter() {
-		return new DeadLetterFilter(pick(null, null, "mail"), pick(null, null, "send"), pick(ERROR_FILTERS),
-				pick(null, FIRST_FAILURE.plusSeconds(this.random.nextInt(2))),
-				pick(null, FIRST_FAILURE.plusSeconds(2 + this.random.nextInt(3))));
+		DeadLetterFilter filter = DeadLetterFilter.all();
+		filter = pick(filter, filter, filter.inQueue("mail"));
+		filter = pick(filter, filter, filter.ofType("send"));
+		String error = pick(ERROR_FILTERS);
+		filter = (error != null) ? filter.withError(error) : filter;
+		Instant from = pick(Instant.EPOCH, FIRST_FAILURE.plusSeconds(this.random.nextInt(2)));
+		Instant until = pick(Bounds.LATEST_TIME, FIRST_FAILURE.plusSeconds(2 + this.random.nextInt(3)));
+		return pick(filter, filter.failedBetween(from, until), filter.failedBetween(from, until));
 	}
 
 	// A job is a root, a child of an earlier job, or the redrive of one.

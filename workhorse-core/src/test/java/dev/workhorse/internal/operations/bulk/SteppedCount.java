@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.UUID;
 import java.util.function.Function;
 
+import dev.workhorse.internal.api.SearchCriteria;
 import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
@@ -26,7 +27,8 @@ public final class SteppedCount {
 	}
 
 	public static SteppedCount begin(Workhorse node, BulkAction action, JobSearch search) {
-		return new SteppedCount((from) -> countsOf(node).countSome(action, search, from, Duration.ZERO));
+		return new SteppedCount(
+				(from) -> countsOf(node).countSome(action, SearchCriteria.of(search), from, Duration.ZERO));
 	}
 
 	public static SteppedCount begin(Workhorse node, BulkAction action, DeadLetterFilter filter) {

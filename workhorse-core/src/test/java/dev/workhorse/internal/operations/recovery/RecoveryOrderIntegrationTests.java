@@ -16,6 +16,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.operations.AbstractRecoveryTests;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.NotADeadLetterException;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
@@ -64,7 +65,7 @@ class RecoveryOrderIntegrationTests extends AbstractRecoveryTests {
 			.build();
 		worker.start();
 		try {
-			assertThat(recovery.all(worker.jobs())).isEqualTo(3);
+			assertThat(recovery.all(Internals.of(worker).jobs())).isEqualTo(3);
 			Polling.await().until(() -> this.effects.size() == 3);
 		}
 		finally {

@@ -13,7 +13,7 @@ import dev.workhorse.handler.LeaseLostException;
 import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.operations.AbstractRecoveryTests;
-import dev.workhorse.operations.DeadLetterCount;
+import dev.workhorse.internal.view.DeadLetterCount;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.NotADeadLetterException;
 import dev.workhorse.operations.TimelineEntry;

@@ -7,7 +7,6 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
-import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.spy;
 
@@ -21,7 +20,7 @@ class InternalsTests {
 	@Test
 	void accessorCannotBeReplaced() {
 		assertThatIllegalStateException().isThrownBy(() -> Internals.register((workhorse) -> null));
-		assertThat(Internals.of(this.node).findReports()).isPresent();
+		assertThat(Internals.of(this.node).jobs()).isSameAs(this.node.jobs());
 	}
 
 	@Test
@@ -30,11 +29,9 @@ class InternalsTests {
 	}
 
 	@Test
-	void mockHasNoJobStore() {
-		Internals internals = Internals.of(mock(Workhorse.class));
-		assertThat(internals.findReports()).isEmpty();
-		assertThatRuntimeException().isThrownBy(internals::reports).withMessageContaining("no job store");
-		assertThatRuntimeException().isThrownBy(internals::jobStarts).withMessageContaining("no job store");
+	void mockIsRefusedWithTheCure() {
+		assertThatIllegalStateException().isThrownBy(() -> Internals.of(mock(Workhorse.class)))
+			.withMessageContaining("workhorse.enabled=false");
 	}
 
 }

@@ -12,6 +12,7 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.observation.WorkhorseListener;
@@ -104,14 +105,16 @@ class ExecutionLimitsIntegrationTests {
 			timeOut();
 			JobDetails done = this.nodes.await(job, JobState.SUCCEEDED);
 			assertThat(done.result()).isEqualTo("\"attempt 2\"");
-			Polling.await("only the late handler").until(() -> node.workerStatus().inFlight().get("default") == 1);
+			Polling.await("only the late handler")
+				.until(() -> Internals.of(node).workerStatus().inFlight().get("default") == 1);
 			assertThat(told).containsExactly("timeout of stubborn in default");
 			this.nodes.advance(Duration.ofSeconds(1));
 			Polling.await("said so").until(() -> logs.containing("keeps its slot in queue 'default'").size() == 1);
 			assertThat(logs.contexts("attempt 1 of job " + job)).hasSizeGreaterThan(1)
 				.allSatisfy((context) -> assertThat(context).containsEntry("workhorse.job", job.toString()));
 			this.goOn.release();
-			Polling.await("the thread is free").until(() -> node.workerStatus().inFlight().get("default") == 0);
+			Polling.await("the thread is free")
+				.until(() -> Internals.of(node).workerStatus().inFlight().get("default") == 0);
 			assertThat(this.nodes.job(job).result()).isEqualTo("\"attempt 2\"");
 			assertThat(told).containsExactly("timeout of stubborn in default", "late return of stubborn in default");
 			assertThat(logs.containing("freed its slot; result discarded: attempt 1 of job " + job)).hasSize(1);

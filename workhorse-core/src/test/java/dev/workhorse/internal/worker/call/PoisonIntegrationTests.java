@@ -12,6 +12,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.Handler;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.observation.Listeners;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.Attempts;
 import dev.workhorse.internal.worker.Logs;
@@ -72,7 +73,7 @@ class PoisonIntegrationTests {
 		try (Logs logs = new Logs()) {
 			Workhorse node = this.nodes.start((builder) -> builder.workOn("poison", 1)
 				.handler(HandlerDefinition.of("renamed", Integer.class, (payload, context) -> payload)));
-			assertThat(node.workerStatus().unreadable()).isEmpty();
+			assertThat(Internals.of(node).workerStatus().unreadable()).isEmpty();
 			UUID job = node.queue().enqueue("renamed", "text", EnqueueOptions.defaults().queue("poison"));
 			assertThat(this.nodes.await(job, JobState.SCHEDULED).attempt()).isOne();
 			Polling.await("the warning").until(() -> !logs.warnings().isEmpty());
@@ -80,7 +81,7 @@ class PoisonIntegrationTests {
 				.asString()
 				.startsWith("WARN")
 				.contains("Cannot read the payload as java.lang.Integer");
-			assertThat(node.workerStatus().unreadable()).isEqualTo(Map.of("renamed", job));
+			assertThat(Internals.of(node).workerStatus().unreadable()).isEqualTo(Map.of("renamed", job));
 		}
 	}
 
@@ -165,7 +166,7 @@ class PoisonIntegrationTests {
 			UUID job = node.queue().enqueue("listened", "x", EnqueueOptions.defaults().queue("listened"));
 			this.nodes.await(job, JobState.SUCCEEDED);
 		}
-		Polling.await("nothing in hand").until(() -> node.workerStatus().inFlight().get("listened") == 0);
+		Polling.await("nothing in hand").until(() -> Internals.of(node).workerStatus().inFlight().get("listened") == 0);
 	}
 
 	@Test

@@ -16,7 +16,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.payload.PayloadException;
-import dev.workhorse.payload.PayloadTooDeepException;
+import dev.workhorse.payload.internal.PayloadTooDeepException;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.AutoClose;

@@ -18,6 +18,8 @@ import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.Handler;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.operations.reports.StarterWiring;
 import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.internal.worker.Work;
@@ -459,10 +461,13 @@ class TransactionalHandlerIntegrationTests {
 
 	@Test
 	void transactionManagerIsAskedForOnlyIfItIsNeeded() {
-		Workhorse plain = this.nodes.start((node) -> node.transactionManager(() -> {
-			throw new IllegalStateException("not needed");
-		}).handler(HandlerDefinition.of("plain", String.class, (payload, context) -> null)));
-		assertThat(plain.isRunning()).isTrue();
+		Workhorse plain = this.nodes.start((node) -> {
+			StarterWiring.of(node).transactionManager(() -> {
+				throw new IllegalStateException("not needed");
+			});
+			return node.handler(HandlerDefinition.of("plain", String.class, (payload, context) -> null));
+		});
+		assertThat(Internals.of(plain).isRunning()).isTrue();
 	}
 
 	private static final String TAKE_OVER = """
@@ -501,7 +506,8 @@ class TransactionalHandlerIntegrationTests {
 	}
 
 	private static void awaitIdle(Workhorse node) {
-		Polling.await("no handler runs").until(() -> node.workerStatus().inFlight().equals(Map.of("default", 0)));
+		Polling.await("no handler runs")
+			.until(() -> Internals.of(node).workerStatus().inFlight().equals(Map.of("default", 0)));
 	}
 
 	/**

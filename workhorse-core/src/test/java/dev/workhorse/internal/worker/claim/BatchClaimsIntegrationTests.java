@@ -15,6 +15,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobItem;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
@@ -109,7 +110,7 @@ class BatchClaimsIntegrationTests {
 			new CountDownLatch(1).await();
 		}), UnaryOperator.identity());
 		awaitJobs(3);
-		assertThat(node.workerStatus().inFlight()).containsEntry(this.name, 1);
+		assertThat(Internals.of(node).workerStatus().inFlight()).containsEntry(this.name, 1);
 		node.stop(Duration.ZERO);
 		assertThat(jobs).map(this.nodes::job)
 			.extracting(JobDetails::state, JobDetails::attempt)

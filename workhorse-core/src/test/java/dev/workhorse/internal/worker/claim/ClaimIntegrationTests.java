@@ -20,12 +20,13 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.Queue;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.WorkerNode;
 import dev.workhorse.internal.worker.Attempts;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.internal.worker.claim.PostgresClaims.Claim;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.operations.WorkerNode;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
@@ -76,7 +77,7 @@ class ClaimIntegrationTests {
 		this.nodes.start((builder) -> builder.workOn("types", 2)
 			.handler(HandlerDefinition.of("unknown", Integer.class, (payload, context) -> null)));
 		this.nodes.await(unknown, JobState.SUCCEEDED);
-		assertThat(node.workerStatus().types()).containsExactly("known");
+		assertThat(Internals.of(node).workerStatus().types()).containsExactly("known");
 	}
 
 	@Test
@@ -84,11 +85,12 @@ class ClaimIntegrationTests {
 		Workhorse both = this.nodes.start((node) -> node.workOn("mail", 2).limitPerKey("mail", 1));
 		Workhorse one = this.nodes.start((node) -> node.workOn("mail", 2).workOn("default", 0));
 		Workhorse none = this.nodes.start((node) -> node.workOn("default", 0));
-		assertThat(both.workerStatus().inFlight()).containsOnlyKeys("default", "mail");
-		assertThat(one.workerStatus().inFlight()).containsOnlyKeys("mail");
-		assertThat(none.workerStatus().inFlight()).isEmpty();
+		assertThat(Internals.of(both).workerStatus().inFlight()).containsOnlyKeys("default", "mail");
+		assertThat(Internals.of(one).workerStatus().inFlight()).containsOnlyKeys("mail");
+		assertThat(Internals.of(none).workerStatus().inFlight()).isEmpty();
 		Polling.await("all alive").until(() -> database.count("worker") == 3);
-		assertThat(both.jobs().workers()).extracting(WorkerNode::slots).containsExactlyInAnyOrder(12, 2, 0);
+		assertThat(Internals.of(both).jobs().workers()).extracting(WorkerNode::slots)
+			.containsExactlyInAnyOrder(12, 2, 0);
 	}
 
 	@Test
@@ -96,7 +98,7 @@ class ClaimIntegrationTests {
 		Workhorse node = this.nodes
 			.start((builder) -> builder.workOn("sms", 1).workOn("billing", 1).workOn("mail", 1).workOn("audit", 1));
 		Polling.await("it is alive").until(() -> database.count("worker where 'audit' = any (queues)") == 1);
-		assertThat(node.jobs().workers()).extracting(WorkerNode::queues)
+		assertThat(Internals.of(node).jobs().workers()).extracting(WorkerNode::queues)
 			.contains(List.of("audit", "billing", "default", "mail", "sms"));
 	}
 

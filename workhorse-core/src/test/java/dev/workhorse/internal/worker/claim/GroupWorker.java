@@ -4,6 +4,7 @@ import java.time.Duration;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.internal.worker.Work;
 import dev.workhorse.runtime.Workhorse;
@@ -51,7 +52,7 @@ public final class GroupWorker {
 			}))
 			.build();
 		node.start();
-		Polling.await("working").until(() -> node.workerStatus().working());
+		Polling.await("working").until(() -> Internals.of(node).workerStatus().working());
 		System.out.println("working");
 	}
 

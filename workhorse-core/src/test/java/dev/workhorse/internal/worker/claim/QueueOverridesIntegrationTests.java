@@ -10,13 +10,14 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.OperatorJobs;
+import dev.workhorse.internal.view.QueueTuning;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueueLimits;
-import dev.workhorse.operations.QueueTuning;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AfterEach;
@@ -37,7 +38,7 @@ class QueueOverridesIntegrationTests {
 
 	private final Workhorse operator = this.nodes.start((builder) -> builder);
 
-	private final Jobs jobs = database.jobs();
+	private final OperatorJobs jobs = database.jobs();
 
 	private final String queue = database.unique("mail");
 
@@ -58,11 +59,12 @@ class QueueOverridesIntegrationTests {
 		enqueue(9);
 		Workhorse node = start(Duration.ofMinutes(1));
 		awaitStarts(2);
-		Polling.await("the node to listen").until(() -> node.workerStatus().listening());
+		Polling.await("the node to listen").until(() -> Internals.of(node).workerStatus().listening());
 		this.operator.jobs().overrideLimits(this.queue, QueueLimits.none().withConcurrency(12), ADA);
 		awaitStarts(9);
 		this.operator.jobs().overrideLimits(this.queue, QueueLimits.none().withConcurrency(1), ADA);
-		Polling.await("the lower concurrency").until(() -> node.workerStatus().freeSlots().get(this.queue) == 0);
+		Polling.await("the lower concurrency")
+			.until(() -> Internals.of(node).workerStatus().freeSlots().get(this.queue) == 0);
 		enqueue(30);
 		this.returns.release(39);
 		awaitStarts(39);

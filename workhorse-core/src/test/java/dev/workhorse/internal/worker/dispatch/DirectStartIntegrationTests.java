@@ -21,6 +21,7 @@ import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.internal.loop.SharedThreads;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.worker.LostAnswers;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.internal.worker.Outage;
@@ -336,7 +337,7 @@ class DirectStartIntegrationTests {
 		awaitCalls(1);
 		this.worker.beginHanging();
 		this.go.countDown();
-		Polling.await("its end").until(() -> this.node.workerStatus().inFlight().get(this.queue) == 0);
+		Polling.await("its end").until(() -> Internals.of(this.node).workerStatus().inFlight().get(this.queue) == 0);
 		Polling.await("a job that stays ready").until(() -> {
 			this.nodes.advance(Duration.ofSeconds(1));
 			return this.nodes.job(enqueue("a")).state() == JobState.READY;

@@ -4,6 +4,7 @@ import java.time.Duration;
 
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.worker.Work;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Loops;
@@ -44,7 +45,7 @@ public final class ChildWorker {
 			}))
 			.build();
 		node.start();
-		Polling.await("working").until(() -> node.workerStatus().working());
+		Polling.await("working").until(() -> Internals.of(node).workerStatus().working());
 		System.out.println("working");
 		// A node with a frozen clock polls only on request.
 		while (frozen) {

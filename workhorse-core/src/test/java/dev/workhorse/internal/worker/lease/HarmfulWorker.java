@@ -7,6 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.internal.worker.Work;
 import dev.workhorse.runtime.Workhorse;
@@ -55,14 +56,15 @@ public final class HarmfulWorker {
 		node.start();
 		filled.await();
 		Polling.await("resumed or down")
-			.until(() -> (node.workerStatus().working() && node.workerStatus().inFlight().get("default") == 0)
-					|| isBrokenForGood(node));
-		System.out.println("status: " + ((isBrokenForGood(node) && !node.workerStatus().working()) ? "down" : "up"));
+			.until(() -> (Internals.of(node).workerStatus().working()
+					&& Internals.of(node).workerStatus().inFlight().get("default") == 0) || isBrokenForGood(node));
+		System.out.println(
+				"status: " + ((isBrokenForGood(node) && !Internals.of(node).workerStatus().working()) ? "down" : "up"));
 	}
 
 	// The JVM never again loads a class whose initializer has run out of memory.
 	private static boolean isBrokenForGood(Workhorse node) {
-		return node.failingLoops().values().stream().anyMatch((error) -> error.contains("Initializ"));
+		return Internals.of(node).failingLoops().values().stream().anyMatch((error) -> error.contains("Initializ"));
 	}
 
 	private static void fillHeap() {

@@ -14,6 +14,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.durable.Lease;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.worker.Attempts;
 import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.internal.worker.Nodes;
@@ -91,7 +92,7 @@ class LeaseFenceIntegrationTests {
 				.asString()
 				.startsWith("INFO")
 				.contains(job.toString());
-			Polling.await("healthy again").until(() -> cut.workerStatus().working());
+			Polling.await("healthy again").until(() -> Internals.of(cut).workerStatus().working());
 		}
 	}
 
@@ -111,7 +112,8 @@ class LeaseFenceIntegrationTests {
 		requeue(job);
 		Polling.await("second attempt").until(() -> this.nodes.job(job).attempt() == 2);
 		first.countDown();
-		Polling.await("first attempt is out of hand").until(() -> node.workerStatus().inFlight().get("twice") == 1);
+		Polling.await("first attempt is out of hand")
+			.until(() -> Internals.of(node).workerStatus().inFlight().get("twice") == 1);
 		assertThat(this.nodes.job(job).state()).isEqualTo(JobState.RUNNING);
 		second.countDown();
 		assertThat(this.nodes.await(job, JobState.SUCCEEDED)).returns("\"attempt 2\"", JobDetails::result);
@@ -134,7 +136,8 @@ class LeaseFenceIntegrationTests {
 		requeue(job);
 		Polling.await("second attempt").until(() -> this.nodes.job(job).attempt() == 2);
 		first.countDown();
-		Polling.await("first attempt is out of hand").until(() -> node.workerStatus().inFlight().get("fail") == 1);
+		Polling.await("first attempt is out of hand")
+			.until(() -> Internals.of(node).workerStatus().inFlight().get("fail") == 1);
 		assertThat(this.nodes.job(job)).returns(JobState.RUNNING, JobDetails::state)
 			.returns(List.of(), JobDetails::errors);
 		second.countDown();

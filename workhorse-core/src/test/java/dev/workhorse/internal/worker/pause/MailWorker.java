@@ -7,6 +7,7 @@ import java.time.Duration;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.Polling;
@@ -50,7 +51,7 @@ public final class MailWorker {
 		Workhorse node = configure(Workhorse.builder(dataSource), CHILD, args[1]).pollInterval(Duration.ofMillis(20))
 			.build();
 		node.start();
-		Polling.await("working").until(() -> node.workerStatus().working());
+		Polling.await("working").until(() -> Internals.of(node).workerStatus().working());
 		System.out.println("working");
 	}
 

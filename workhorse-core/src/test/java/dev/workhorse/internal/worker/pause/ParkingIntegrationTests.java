@@ -15,6 +15,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.RetryLaterException;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.Audit;
@@ -154,7 +155,8 @@ class ParkingIntegrationTests {
 				return null;
 			})));
 		Polling.await("jobs behind the blocked one")
-			.until(() -> this.started.size() == 101 && node.workerStatus().inFlight().get(this.queue) > 1);
+			.until(() -> this.started.size() == 101
+					&& Internals.of(node).workerStatus().inFlight().get(this.queue) > 1);
 		node.jobs().partPauses().pause(this.harmful, AUDIT);
 		mayEnd.release(1_000);
 		awaitParked(299);

@@ -5,12 +5,12 @@ import java.util.UUID;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.view.OperatorJobs;
+import dev.workhorse.internal.view.PausedQueue;
+import dev.workhorse.internal.view.UnhandledType;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.operations.Jobs;
-import dev.workhorse.operations.PausedQueue;
-import dev.workhorse.operations.UnhandledType;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
@@ -30,7 +30,7 @@ class PauseIntegrationTests {
 	@AutoClose
 	private final Nodes nodes = new Nodes(database);
 
-	private final Jobs jobs = database.jobs();
+	private final OperatorJobs jobs = database.jobs();
 
 	@Test
 	void pausedQueueAcceptsButRunsNothingUntilItIsResumed() {

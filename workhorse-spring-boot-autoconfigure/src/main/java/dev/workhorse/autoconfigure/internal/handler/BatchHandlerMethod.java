@@ -6,12 +6,12 @@ import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
 import java.util.List;
 
-import dev.workhorse.Bounds;
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import dev.workhorse.handler.BatchHandler;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.JobItem;
+import dev.workhorse.internal.api.Bounds;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ParameterizedTypeReference;

@@ -3,11 +3,11 @@ package dev.workhorse.autoconfigure.internal.handler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 
-import dev.workhorse.Bounds;
 import dev.workhorse.JobOptions;
-import dev.workhorse.PayloadType;
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import dev.workhorse.event.DurableEventListener;
+import dev.workhorse.internal.api.Bounds;
+import dev.workhorse.internal.api.PayloadType;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationEvent;

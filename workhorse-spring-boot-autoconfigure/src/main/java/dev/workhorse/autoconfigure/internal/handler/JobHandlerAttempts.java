@@ -1,9 +1,9 @@
 package dev.workhorse.autoconfigure.internal.handler;
 
-import dev.workhorse.Bounds;
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.internal.api.Bounds;
 
 /**
  * Reads a handler's max number of attempts, which its annotation gives as a number or as

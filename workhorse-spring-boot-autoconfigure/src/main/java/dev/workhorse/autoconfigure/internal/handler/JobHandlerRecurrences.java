@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import dev.workhorse.autoconfigure.internal.time.TimeText;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.api.Bounds;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.Recurring;
 

@@ -4,8 +4,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import dev.workhorse.payload.TypeIds;
 import dev.workhorse.payload.internal.ErasedTypes;
+import dev.workhorse.payload.internal.TypeIds;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.BeanDescription;

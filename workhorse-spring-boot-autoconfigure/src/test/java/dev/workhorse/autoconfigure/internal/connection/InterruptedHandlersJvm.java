@@ -16,6 +16,7 @@ import dev.workhorse.EnqueueResult;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
@@ -98,7 +99,7 @@ public final class InterruptedHandlersJvm {
 			jobs.forEach((job) -> operator.jobs().cancelAndInterrupt(job.jobId(), new Audit("ann", "too slow")));
 		}
 		if (cause == Cause.SHUTDOWN) {
-			context.getBean(Workhorse.class).stopWorker(Duration.ZERO);
+			Internals.of(context.getBean(Workhorse.class)).stopWorker(Duration.ZERO);
 		}
 
 		Polling.await("the handlers after " + cause).until(returned::get, (count) -> count >= HANDLERS);

@@ -10,9 +10,9 @@ import dev.workhorse.ConcurrencyKey;
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueOutcome;
 import dev.workhorse.JobKey;
-import dev.workhorse.PayloadType;
 import dev.workhorse.Queue;
 import dev.workhorse.ReadOnlyTransactionException;
+import dev.workhorse.internal.api.PayloadType;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
@@ -151,7 +151,7 @@ class JpaTransactionIntegrationTests {
 				.executeWithoutResult((status) -> {
 					OrderEntity proxy = application.bean(EntityManager.class).getReference(OrderEntity.class, id);
 					assertThat(proxy).isInstanceOf(HibernateProxy.class);
-					assertThat(PayloadType.Internal.concurrencyKey(proxy)).isEqualTo(id);
+					assertThat(PayloadType.concurrencyKey(proxy)).isEqualTo(id);
 					assertThat(queue.enqueue("order.index", proxy)).isEqualTo(job);
 				});
 		}

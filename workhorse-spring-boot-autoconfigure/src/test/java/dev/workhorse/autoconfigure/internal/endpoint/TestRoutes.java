@@ -40,8 +40,8 @@ public final class TestRoutes {
 
 	private static OperationResponseBody call(Workhorse workhorse, ValueMasker values, OperationType type, String path,
 			Map<String, Object> arguments) {
-		RouteTable table = new RoutesConfiguration().workhorseRouteTable(workhorse, workhorse.jobs(),
-				new OutcomeCounts(), new StartableTypes(Set.of()), new GenericApplicationContext());
+		RouteTable table = new RoutesConfiguration().workhorseRouteTable(workhorse, new OutcomeCounts(),
+				new StartableTypes(Set.of()), new GenericApplicationContext());
 		return new Router(table, workhorse, (caller) -> values)
 			.answer(new Call(Call.Channel.HTTP, SecurityContext.NONE, type, List.of(path.split("/", -1)), arguments));
 	}

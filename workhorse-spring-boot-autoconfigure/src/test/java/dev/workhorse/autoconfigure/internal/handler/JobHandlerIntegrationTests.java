@@ -24,6 +24,7 @@ import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.recurring.Recurring;
@@ -189,7 +190,7 @@ class JobHandlerIntegrationTests {
 	@Test
 	void lazyHandlerIsCreatedByItsFirstJob() {
 		application().withUserConfiguration(LazyHandler.class).run((context) -> {
-			assertThat(context.getBean(Workhorse.class).workerStatus().types()).contains("lazy");
+			assertThat(Internals.of(context.getBean(Workhorse.class)).workerStatus().types()).contains("lazy");
 			int before = LazyBean.created.get();
 			assertThat(before).isZero();
 			assertThat(run(context, "lazy", null).result()).isEqualTo("1");

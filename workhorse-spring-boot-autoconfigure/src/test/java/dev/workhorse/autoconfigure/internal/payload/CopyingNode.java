@@ -12,6 +12,7 @@ import dev.workhorse.autoconfigure.internal.handler.SignalPayloadValidator;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.operations.reports.StarterWiring;
 import dev.workhorse.internal.operations.start.StartRequest;
 import dev.workhorse.internal.operations.start.StartResult;
 import dev.workhorse.operations.Audit;
@@ -37,10 +38,8 @@ final class CopyingNode implements AutoCloseable {
 	private final Workhorse workhorse;
 
 	CopyingNode(PayloadCodec codec) {
-		WorkhorseBuilder builder = Workhorse.builder(this.database.dataSource())
-			.manual()
-			.codec(codec)
-			.answerValidator(new SignalPayloadValidator(new DefaultListableBeanFactory()));
+		WorkhorseBuilder builder = Workhorse.builder(this.database.dataSource()).manual().codec(codec);
+		StarterWiring.of(builder).answerValidator(new SignalPayloadValidator(new DefaultListableBeanFactory()));
 		SamplePayloads.ALL
 			.forEach((sample) -> builder.handler(HandlerDefinition.of(sample.name(), sample.type(), this::receive)));
 		builder.handler(HandlerDefinition.of("keyed", SamplePayloads.KeyedLogin.class, this::receive));

@@ -15,7 +15,7 @@ import dev.workhorse.Queue;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadException;
-import dev.workhorse.payload.PayloadTooDeepException;
+import dev.workhorse.payload.internal.PayloadTooDeepException;
 import dev.workhorse.runtime.Workhorse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -10,15 +10,14 @@ import dev.workhorse.autoconfigure.internal.endpoint.route.ExtendedDescriptor;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Parameter;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
+import dev.workhorse.internal.api.SearchCriteria;
 import dev.workhorse.internal.operations.bulk.BulkCounts;
 import dev.workhorse.internal.operations.bulk.PartialCount;
 import dev.workhorse.internal.operations.reports.Internals;
-import dev.workhorse.internal.operations.reports.StoreReports;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.DeadLetterFilter;
-import dev.workhorse.operations.JobSearch;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
 import org.jspecify.annotations.Nullable;
 
@@ -42,9 +41,9 @@ public final class BulkPreparation {
 
 	private final Workhorse workhorse;
 
-	private final Jobs jobs;
+	private final OperatorJobs jobs;
 
-	public BulkPreparation(Workhorse workhorse, Jobs jobs) {
+	public BulkPreparation(Workhorse workhorse, OperatorJobs jobs) {
 		this.workhorse = workhorse;
 		this.jobs = jobs;
 	}
@@ -62,7 +61,7 @@ public final class BulkPreparation {
 	 */
 	ExtendedDescriptor count(BulkAction action, RouteRequest request,
 			Function<BulkProgress, ExtendedDescriptor> preview) {
-		JobSearch search = JobCriteria.search(request);
+		SearchCriteria search = JobCriteria.search(request);
 		return countsInSteps(request)
 			.map((counts) -> describe(counts.countSome(action, search, from(request), WORK_TIME_PER_REQUEST), preview))
 			.orElseGet(() -> preview.apply(this.jobs.prepareBulk(action, search)));
@@ -75,12 +74,9 @@ public final class BulkPreparation {
 			.orElseGet(() -> describe(this.jobs.prepareRecovery(action, filter)));
 	}
 
-	// An application's own Jobs bean may narrow or refuse a count, so it must get it.
 	private Optional<BulkCounts> countsInSteps(RouteRequest request) {
-		if (request.get(COUNT_FROM) == null || this.jobs != this.workhorse.jobs()) {
-			return Optional.empty();
-		}
-		return Internals.of(this.workhorse).findReports().map(StoreReports::bulkCounts);
+		return Optional.ofNullable(request.get(COUNT_FROM))
+			.map((from) -> Internals.of(this.workhorse).reports().bulkCounts());
 	}
 
 	private static @Nullable UUID from(RouteRequest request) {

@@ -9,13 +9,13 @@ import java.util.UUID;
 import dev.workhorse.autoconfigure.internal.endpoint.response.BlockedReasons;
 import dev.workhorse.autoconfigure.internal.endpoint.route.ExtendedDescriptor;
 import dev.workhorse.autoconfigure.internal.endpoint.route.ValueMasker;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.ChildJob;
 import dev.workhorse.operations.FailedAttempt;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobDiagnosis;
 import dev.workhorse.operations.JobLog;
 import dev.workhorse.operations.JobSpan;
-import dev.workhorse.operations.Jobs;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,13 +29,14 @@ final class DiagnosisView {
 	private DiagnosisView() {
 	}
 
-	static @Nullable ExtendedDescriptor find(Jobs jobs, UUID id, ValueMasker masker) {
+	static @Nullable ExtendedDescriptor find(OperatorJobs jobs, UUID id, ValueMasker masker) {
 		return jobs.find(id)
 			.flatMap((job) -> jobs.diagnose(id).map((diagnosis) -> of(job, diagnosis, jobs, masker)))
 			.orElse(null);
 	}
 
-	private static ExtendedDescriptor of(JobDetails job, JobDiagnosis diagnosis, Jobs jobs, ValueMasker masker) {
+	private static ExtendedDescriptor of(JobDetails job, JobDiagnosis diagnosis, OperatorJobs jobs,
+			ValueMasker masker) {
 		return JobDescriptors
 			.details(job, diagnosis.steps().items(), diagnosis.timeline().items(), MAX_ERRORS_SHOWN, masker)
 			.with("erasure", job.erasure())
@@ -92,13 +93,13 @@ final class DiagnosisView {
 	private record Children(Map<String, Long> counts, long retrying, boolean countsCapped, List<Child> items,
 			boolean capped) {
 
-		static Children of(JobDiagnosis diagnosis, Jobs jobs, ValueMasker masker) {
+		static Children of(JobDiagnosis diagnosis, OperatorJobs jobs, ValueMasker masker) {
 			Map<String, Long> counts = new LinkedHashMap<>();
 			diagnosis.childCounts().forEach((state, count) -> counts.put(state.label(), count));
 			long total = counts.values().stream().mapToLong(Long::longValue).sum();
 			List<ChildJob> shown = diagnosis.children().items();
 			BlockedReasons reasons = BlockedReasons.find(jobs, shown.stream().map(ChildJob::id).toList(), masker);
-			return new Children(counts, diagnosis.retryingChildren(), total >= Jobs.COUNT_LIMIT,
+			return new Children(counts, diagnosis.retryingChildren(), total >= OperatorJobs.COUNT_LIMIT,
 					shown.stream().map((child) -> Child.of(child, reasons, masker)).toList(),
 					diagnosis.children().capped());
 		}

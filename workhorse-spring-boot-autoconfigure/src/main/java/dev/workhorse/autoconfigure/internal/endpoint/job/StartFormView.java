@@ -12,8 +12,8 @@ import dev.workhorse.autoconfigure.internal.endpoint.route.ValueMasker;
 import dev.workhorse.internal.operations.start.Inheritance;
 import dev.workhorse.internal.operations.start.JobStarts;
 import dev.workhorse.internal.operations.start.StartQueues;
-import dev.workhorse.operations.Jobs;
-import dev.workhorse.operations.PausedQueue;
+import dev.workhorse.internal.view.OperatorJobs;
+import dev.workhorse.internal.view.PausedQueue;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -23,7 +23,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  */
 final class StartFormView {
 
-	private final Jobs jobs;
+	private final OperatorJobs jobs;
 
 	private final @Nullable Object schema;
 
@@ -31,7 +31,7 @@ final class StartFormView {
 
 	private final ForPage page;
 
-	StartFormView(Jobs jobs, JobStarts starts, String type, @Nullable UUID original) {
+	StartFormView(OperatorJobs jobs, JobStarts starts, String type, @Nullable UUID original) {
 		this.jobs = jobs;
 		this.schema = ValueMasker.parse(starts.payloads().schema(type));
 		this.queues = starts.queues().of(type);

@@ -12,8 +12,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.JobStoreException;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.transaction.OperatorCalls;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.LiveKey;
 import dev.workhorse.runtime.Workhorse;
 import org.jspecify.annotations.Nullable;
@@ -52,13 +52,10 @@ public final class PageRequestHandler {
 
 	private static final ObjectMapper mapper = JsonMapper.builder().build();
 
-	private final Jobs jobs;
-
 	private final Workhorse workhorse;
 
-	public PageRequestHandler(Jobs jobs, Workhorse workhorse) {
+	public PageRequestHandler(Workhorse workhorse) {
 		this.workhorse = workhorse;
-		this.jobs = jobs;
 	}
 
 	/**
@@ -72,7 +69,7 @@ public final class PageRequestHandler {
 	 * @return a JSON object with the {@code digest}, or with an {@code error}
 	 */
 	public byte[] keyDigestResponse(@Nullable String store, byte[] body) {
-		if (!this.workhorse.hasStores()) {
+		if (!Internals.of(this.workhorse).hasStores()) {
 			return keyDigestResponse(body);
 		}
 		if (store == null) {
@@ -102,8 +99,8 @@ public final class PageRequestHandler {
 	}
 
 	private String findDigest(String scope, String key) {
-		List<LiveKey> live = this.jobs.findKeys(scope, key);
-		return (!live.isEmpty()) ? live.get(0).digest() : this.jobs.explain(scope, key).digest();
+		List<LiveKey> live = this.workhorse.jobs().findKeys(scope, key);
+		return (!live.isEmpty()) ? live.get(0).digest() : this.workhorse.jobs().explain(scope, key).digest();
 	}
 
 	public byte[] keyDigestResponseFromHeader(@Nullable String store, String header) {

@@ -3,10 +3,10 @@ package dev.workhorse.autoconfigure.internal.endpoint.queue;
 import java.util.Set;
 import java.util.TreeSet;
 
-import dev.workhorse.PrintableText;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Refusal;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
-import dev.workhorse.operations.Jobs;
+import dev.workhorse.internal.api.PrintableText;
+import dev.workhorse.internal.view.OperatorJobs;
 
 /**
  * Detects actions on a misspelled queue. An unknown queue is allowed, so that you can
@@ -14,9 +14,9 @@ import dev.workhorse.operations.Jobs;
  */
 final class QueueNameCheck {
 
-	private final Jobs jobs;
+	private final OperatorJobs jobs;
 
-	QueueNameCheck(Jobs jobs) {
+	QueueNameCheck(OperatorJobs jobs) {
 		this.jobs = jobs;
 	}
 

@@ -6,7 +6,7 @@ import dev.workhorse.autoconfigure.internal.endpoint.response.ConcurrencyKeys;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Refusal;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
-import dev.workhorse.operations.Jobs;
+import dev.workhorse.internal.view.OperatorJobs;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestedKeys {
 
-	private final Jobs jobs;
+	private final OperatorJobs jobs;
 
 	private final ConcurrencyKeys keys;
 
-	RequestedKeys(Jobs jobs, ConcurrencyKeys keys) {
+	RequestedKeys(OperatorJobs jobs, ConcurrencyKeys keys) {
 		this.jobs = jobs;
 		this.keys = keys;
 	}

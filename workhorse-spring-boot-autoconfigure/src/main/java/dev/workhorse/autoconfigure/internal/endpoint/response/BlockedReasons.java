@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.UUID;
 
 import dev.workhorse.autoconfigure.internal.endpoint.route.ValueMasker;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.JobHold;
-import dev.workhorse.operations.Jobs;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +29,7 @@ public final class BlockedReasons {
 	/**
 	 * Read the reasons why up to 1,000 jobs are blocked.
 	 */
-	public static BlockedReasons find(Jobs jobs, Collection<UUID> jobIds, ValueMasker masker) {
+	public static BlockedReasons find(OperatorJobs jobs, Collection<UUID> jobIds, ValueMasker masker) {
 		return new BlockedReasons(jobs.holds(jobIds), masker);
 	}
 

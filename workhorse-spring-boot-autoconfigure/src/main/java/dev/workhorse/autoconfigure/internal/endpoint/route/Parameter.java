@@ -6,8 +6,8 @@ import java.time.ZoneOffset;
 import java.util.Objects;
 import java.util.function.Function;
 
-import dev.workhorse.Bounds;
 import dev.workhorse.autoconfigure.internal.time.TimeText;
+import dev.workhorse.internal.api.Bounds;
 
 import org.springframework.boot.convert.ApplicationConversionService;
 import org.springframework.core.convert.ConversionException;

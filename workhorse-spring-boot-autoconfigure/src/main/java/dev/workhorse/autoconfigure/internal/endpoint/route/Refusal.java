@@ -9,7 +9,7 @@ import java.util.Objects;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.workhorse.PrintableText;
+import dev.workhorse.internal.api.PrintableText;
 
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 

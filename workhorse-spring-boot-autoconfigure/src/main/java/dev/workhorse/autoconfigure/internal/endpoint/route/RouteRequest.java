@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
-import dev.workhorse.Bounds;
+import dev.workhorse.internal.api.Bounds;
 import dev.workhorse.operations.Audit;
 import org.jspecify.annotations.Nullable;
 

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 import dev.workhorse.JobStoreException;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.runtime.StoreStatus;
 import dev.workhorse.runtime.Workhorse;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ final class StoreSelection {
 
 	@Nullable OperationResponseBody run(Call call, Function<Call, @Nullable OperationResponseBody> route,
 			Function<Call, OperationResponseBody> routeToAll) {
-		if (!this.workhorse.hasStores() || call.channel() == Call.Channel.JAVA) {
+		if (!Internals.of(this.workhorse).hasStores() || call.channel() == Call.Channel.JAVA) {
 			return route.apply(call);
 		}
 		String name = call.argumentAsText(STORE_PARAMETER);

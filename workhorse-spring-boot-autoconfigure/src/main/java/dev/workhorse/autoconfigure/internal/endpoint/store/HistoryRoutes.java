@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-import dev.workhorse.Bounds;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Parameter;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Refusal;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
+import dev.workhorse.internal.api.Bounds;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.JobHistory;
-import dev.workhorse.operations.Jobs;
 
 /**
  * The endpoint's route that reports job counts and durations for a period, over time and
@@ -27,9 +27,9 @@ public final class HistoryRoutes {
 	 */
 	private static final Instant FAR_FUTURE = Instant.parse("9999-12-31T00:00:00Z");
 
-	private final Jobs jobs;
+	private final OperatorJobs jobs;
 
-	public HistoryRoutes(Jobs jobs) {
+	public HistoryRoutes(OperatorJobs jobs) {
 		this.jobs = jobs;
 	}
 

@@ -3,7 +3,7 @@ package dev.workhorse.autoconfigure.internal.endpoint.store;
 import java.time.Instant;
 import java.util.UUID;
 
-import dev.workhorse.operations.LingeringHandler;
+import dev.workhorse.internal.view.LingeringHandler;
 
 /**
  * The JSON form of a {@link LingeringHandler}: a handler that is still running although

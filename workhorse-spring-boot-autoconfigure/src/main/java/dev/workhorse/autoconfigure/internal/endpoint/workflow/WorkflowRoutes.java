@@ -12,14 +12,14 @@ import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
 import dev.workhorse.autoconfigure.internal.endpoint.route.ValueMasker;
+import dev.workhorse.internal.view.OperatorJobs;
+import dev.workhorse.internal.view.OperatorWorkflows;
+import dev.workhorse.internal.view.WorkflowGraph;
 import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.JobSearch;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.SearchHit;
-import dev.workhorse.workflow.WorkflowGraph;
 import dev.workhorse.workflow.WorkflowJob;
 import dev.workhorse.workflow.WorkflowSummary;
-import dev.workhorse.workflow.Workflows;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -30,11 +30,11 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  */
 public final class WorkflowRoutes {
 
-	private final Workflows workflows;
+	private final OperatorWorkflows workflows;
 
-	private final Jobs jobs;
+	private final OperatorJobs jobs;
 
-	public WorkflowRoutes(Workflows workflows, Jobs jobs) {
+	public WorkflowRoutes(OperatorWorkflows workflows, OperatorJobs jobs) {
 		this.workflows = workflows;
 		this.jobs = jobs;
 	}
