@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.util.ReflectionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * No action reaches further than its caller asked. The store has jobs of two customers,
@@ -213,6 +214,15 @@ class ActionReachIntegrationTests extends AbstractStoreTests {
 		searches.put("his text and her ids", all.matching("bob").among(this.hers));
 		searches.put("his ids and her workflow", all.among(this.his).inWorkflowOf(job));
 		return searches;
+	}
+
+	@Test
+	void erasureNeedsACriterion() {
+		for (JobSearch all : List.of(JobSearch.all(), JobSearch.of(JobFilter.all()),
+				JobSearch.all().inPayloads().oldestFirst())) {
+			assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> this.jobs.erase(all, AUDIT));
+		}
+		assertThat(job(this.his.get(0)).erasure()).isNull();
 	}
 
 	@Test
