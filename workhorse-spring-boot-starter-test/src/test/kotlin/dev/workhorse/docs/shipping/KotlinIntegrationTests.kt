@@ -74,7 +74,7 @@ class KotlinIntegrationTests @Autowired constructor(
 	fun `concurrency key is found on a property and on its getter`() {
 		data class OnProperty(@ConcurrencyKey val customer: String?)
 		data class OnGetter(@get:ConcurrencyKey val customer: Long)
-		assertThat(listOf(OnProperty("acme"), OnProperty(null), OnGetter(7)).map(PayloadType.Internal::concurrencyKey))
+		assertThat(listOf(OnProperty("acme"), OnProperty(null), OnGetter(7)).map(PayloadType::concurrencyKey))
 			.containsExactly("acme", null, "7")
 	}
 
@@ -86,7 +86,7 @@ class KotlinIntegrationTests @Autowired constructor(
 		open class OnGetter(@get:ConcurrencyKey open val customer: String = "inherited")
 		class Overriding(override val customer: String) : OnGetter()
 		val payloads = listOf(AnnotatedAgain("acme"), NotAnnotated("acme"), Overriding("acme"))
-		assertThat(payloads.map(PayloadType.Internal::concurrencyKey)).containsExactly("inherited", "inherited", "acme")
+		assertThat(payloads.map(PayloadType::concurrencyKey)).containsExactly("inherited", "inherited", "acme")
 	}
 
 	@Test
