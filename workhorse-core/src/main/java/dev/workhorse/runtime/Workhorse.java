@@ -27,6 +27,7 @@ import dev.workhorse.internal.setup.FirstMinute;
 import dev.workhorse.internal.setup.LocalNode;
 import dev.workhorse.internal.setup.NodeSetups;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.transaction.ScopedDataSources;
 import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.internal.view.OperatorWorkflows;
 import dev.workhorse.internal.view.WorkerStatus;
@@ -94,6 +95,7 @@ public final class Workhorse {
 	// Copies all settings, because the builder may be changed before the start.
 	Workhorse(WorkhorseBuilder configuration) {
 		StoreSettings settings = new StoreSettings(configuration);
+		ScopedDataSources.refuse(settings.dataSource);
 		this.stores = (settings.stores != null) ? new DeclaredStores(settings.stores, settings)
 				: new SingleStore(settings);
 		this.internals = new NodeInternals(settings);

@@ -15,16 +15,12 @@ import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import org.springframework.boot.health.contributor.HealthIndicator;
-import org.springframework.boot.health.contributor.Status;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -36,7 +32,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
  * {@link ReadOnlyHandlerIntegrationTests} those about workflows and outages.
  */
 @Tag(Kind.PROCESS)
-@ExtendWith(OutputCaptureExtension.class)
 class ProductionGuaranteesIntegrationTests {
 
 	@AutoClose
@@ -55,7 +50,7 @@ class ProductionGuaranteesIntegrationTests {
 	}
 
 	@Test
-	void jobCommitsAndRollsBackWithTheTenantsData(CapturedOutput output) {
+	void jobCommitsAndRollsBackWithTheTenantsData() {
 		Supplier<UUID> order = () -> {
 			this.ledger.add("ordered tea");
 			return node.queue.enqueue("order.book", "tea");
@@ -66,7 +61,6 @@ class ProductionGuaranteesIntegrationTests {
 		node.write("globex", order);
 		assertThat(node.database.settledEntries("tea")).containsExactlyInAnyOrder("globex ordered tea",
 				"globex booked tea");
-		assertThat(output).doesNotContain("could not join");
 	}
 
 	@Test
@@ -81,15 +75,14 @@ class ProductionGuaranteesIntegrationTests {
 	}
 
 	@Test
-	void jobSurvivesTheRollbackOfTheSecondPoolWithAWarning(CapturedOutput output) {
-		node.transaction("reportsTransactionManager").executeWithoutResult((status) -> {
+	void jobCommitsAndRollsBackWithTheSecondPool() {
+		TransactionTemplate reports = node.transaction("reportsTransactionManager");
+		reports.executeWithoutResult((status) -> {
 			node.queue.enqueue(new OrderHandlers.CloseBooks("acme", "April"));
 			status.setRollbackOnly();
 		});
-		assertThat(node.database.settledEntries("April")).containsExactly("acme closed April");
-		assertThat(output).containsOnlyOnce("through another DataSource");
-		assertThat(node.context.getBean("workhorseHealthContributor", HealthIndicator.class).health().getStatus())
-			.isEqualTo(Status.UP);
+		reports.executeWithoutResult((status) -> node.queue.enqueue(new OrderHandlers.CloseBooks("globex", "April")));
+		assertThat(node.database.settledEntries("April")).containsExactly("globex closed April");
 	}
 
 	@Test

@@ -40,6 +40,14 @@ public final class DriverState {
 		return "on".equals(reportedParameter(connection, "in_hot_standby"));
 	}
 
+	/**
+	 * Whether the server has reported that the session's transactions are read-only, as
+	 * those of a reporting role often are.
+	 */
+	public static boolean isReadOnlyByDefault(Connection connection) throws SQLException {
+		return "on".equals(reportedParameter(connection, "default_transaction_read_only"));
+	}
+
 	static @Nullable String serverEncoding(Connection connection) throws SQLException {
 		return reportedParameter(connection, "server_encoding");
 	}

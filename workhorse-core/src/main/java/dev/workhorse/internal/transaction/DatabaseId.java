@@ -34,6 +34,14 @@ public record DatabaseId(String name, long serverStart, boolean standby) {
 		}
 	}
 
+	static String queryName(Connection connection) throws SQLException {
+		try (Statement statement = connection.createStatement();
+				ResultSet row = statement.executeQuery("select current_database()")) {
+			row.next();
+			return row.getString(1);
+		}
+	}
+
 	/**
 	 * Read the server's system identifier, which its standbys share.
 	 */

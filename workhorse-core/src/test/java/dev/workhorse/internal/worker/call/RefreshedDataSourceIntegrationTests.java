@@ -1,16 +1,14 @@
 package dev.workhorse.internal.worker.call;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicInteger;
 
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.JobStoreException;
 import dev.workhorse.handler.HandlerDefinition;
-import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
@@ -32,6 +30,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * A scoped {@code DataSource} gets a new pool while a transactional handler runs, as one
@@ -43,14 +42,11 @@ class RefreshedDataSourceIntegrationTests {
 	private static final CoreDatabase database = CoreDatabase.create();
 
 	@AutoClose
-	private final Logs logs = new Logs();
-
-	@AutoClose
 	private final Refreshable scoped = new Refreshable();
 
 	private final String type = database.unique("book");
 
-	private DataSource source = this.scoped;
+	private final DataSource source = new DelegatingDataSource(this.scoped);
 
 	private Workhorse node;
 
@@ -61,87 +57,41 @@ class RefreshedDataSourceIntegrationTests {
 
 	@AfterEach
 	void threadKeepsNothingOfTheOldPool() {
-		this.node.stop(Duration.ZERO);
+		if (this.node != null) {
+			this.node.stop(Duration.ZERO);
+		}
 		assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void scopedDataSourceIsRefusedWithTheCure(boolean transactionAware) {
+		DataSource refused = (transactionAware) ? new TransactionAwareDataSourceProxy(this.scoped) : this.scoped;
+		assertThatExceptionOfType(JobStoreException.class).isThrownBy(() -> Workhorse.builder(refused).build())
+			.withMessageContaining("new DelegatingDataSource(pool)");
 	}
 
 	@ParameterizedTest
 	@CsvSource(textBlock = """
 			write,                     SUCCEEDED, 1
-			write refresh,             FAILED,    0
-			refresh write,             FAILED,    1
-			write refresh sleep,       FAILED,    0
-			write refresh write throw, SCHEDULED, 1
+			write refresh,             SCHEDULED, 0
+			refresh write,             SCHEDULED, 0
+			write refresh sleep,       SCHEDULED, 0
+			write refresh write throw, SCHEDULED, 0
 			write refresh read throw,  SCHEDULED, 0
-			write refresh throw,       SCHEDULED, 0
+			write replace write,       SUCCEEDED, 2
+			write replace write throw, SCHEDULED, 0
 			""")
-	void jobSucceedsOnlyWithItsWritesAndIsRetriedIfItThrows(String steps, JobState state, int bookings) {
-		JobDetails job = run(handler(steps));
-		assertThat(job.state()).isEqualTo(state);
-		assertThat(bookings()).isEqualTo(bookings);
-		if (state == JobState.FAILED) {
-			assertThat(job.errors().get(0).message()).contains("was refreshed", "DelegatingDataSource");
+	void behindAWrapperTheJobSucceedsOnlyWithAllItsWrites(String steps, JobState state, int bookings) {
+		HikariDataSource old = this.scoped.pool;
+		try (old) {
+			assertThat(run(handler(steps)).state()).isEqualTo(state);
+			assertThat(bookings()).isEqualTo(bookings);
 		}
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "nothing", "succeed", "fail" })
-	void allItemsOfABatchBecomeDeadLettersWhateverTheFirstReported(String report) {
-		start(HandlerDefinition.ofBatch(this.type, String.class, 2, (items) -> {
-			this.scoped.removeFromScope();
-			items.forEach((item) -> write());
-			if (report.equals("succeed")) {
-				items.get(0).succeed(null);
-			}
-			else if (report.equals("fail")) {
-				items.get(0).fail(new IllegalStateException("declined"));
-			}
-		}));
-		List<UUID> ids = List.of(enqueue(), enqueue());
-		Nodes.runDue(this.node);
-		assertThat(ids).extracting((id) -> job(id).state()).containsOnly(JobState.FAILED);
-		assertThat(bookings()).isEqualTo(2);
-	}
-
-	@Test
-	void refreshAtAnyMomentAfterTheHandlerLeavesNoSuccessWithoutItsWrite() {
-		AtomicInteger lookups = new AtomicInteger();
-		start(HandlerDefinition.of(this.type, String.class, (payload, job) -> {
-			write();
-			this.scoped.lookupsUntilRefresh = lookups.incrementAndGet();
-			return null;
-		}).maxAttempts(1));
-		int successes = 0;
-		do {
-			UUID id = enqueue();
-			this.node.runNext();
-			successes += (job(id).state() == JobState.SUCCEEDED) ? 1 : 0;
-			assertThat(bookings()).as("refresh at lookup %s", lookups).isEqualTo(successes);
-		}
-		while (this.scoped.lookupsUntilRefresh <= 0);
-		assertThat(successes).isBetween(1, lookups.get() - 1);
-	}
-
-	@Test
-	void oldPoolThatStaysOpenGetsItsConnectionBack() {
-		try (HikariDataSource old = this.scoped.pool) {
-			assertThat(run(handler("write replace")).state()).isEqualTo(JobState.FAILED);
-			assertThat(old.getHikariPoolMXBean().getActiveConnections()).isZero();
-			assertThat(bookings()).isZero();
-		}
-	}
-
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void warningNamesTheCure(boolean transactionAware) {
-		this.source = (transactionAware) ? new TransactionAwareDataSourceProxy(this.scoped) : this.scoped;
-		start(handler("write"));
-		assertThat(this.logs.containing("DelegatingDataSource")).hasSize(1);
 	}
 
 	@Test
 	void withADelegatingDataSourceTheJobIsRetriedAndWritesOnce() {
-		this.source = new DelegatingDataSource(this.scoped);
 		JobDetails first = run(HandlerDefinition.of(this.type, String.class, (payload, job) -> {
 			write();
 			if (job.attempt() == 1) {
@@ -154,7 +104,6 @@ class RefreshedDataSourceIntegrationTests {
 		Nodes.runDue(this.node);
 		assertThat(job(first.id()).state()).isEqualTo(JobState.SUCCEEDED);
 		assertThat(bookings()).isOne();
-		assertThat(this.logs.containing("DelegatingDataSource")).isEmpty();
 	}
 
 	private HandlerDefinition handler(String steps) {
@@ -208,13 +157,11 @@ class RefreshedDataSourceIntegrationTests {
 	}
 
 	/**
-	 * Acts as Spring's scoped proxy does, and can refresh at a chosen lookup of its pool.
+	 * Acts as Spring's scoped proxy does.
 	 */
 	private static final class Refreshable extends DelegatingDataSource implements ScopedObject, AutoCloseable {
 
 		private HikariDataSource pool;
-
-		private int lookupsUntilRefresh;
 
 		Refreshable() {
 			replacePool();
@@ -222,9 +169,6 @@ class RefreshedDataSourceIntegrationTests {
 
 		@Override
 		public DataSource getTargetDataSource() {
-			if (--this.lookupsUntilRefresh == 0) {
-				removeFromScope();
-			}
 			return this.pool;
 		}
 

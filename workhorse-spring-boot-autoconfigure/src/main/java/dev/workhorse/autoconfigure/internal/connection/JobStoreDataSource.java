@@ -2,7 +2,9 @@ package dev.workhorse.autoconfigure.internal.connection;
 
 import javax.sql.DataSource;
 
+import dev.workhorse.JobStoreException;
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
+import dev.workhorse.internal.transaction.ScopedDataSources;
 
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
@@ -23,7 +25,12 @@ public final class JobStoreDataSource {
 	public static JobStoreDataSource choose(ObjectProvider<DataSource> annotated, ObjectProvider<DataSource> all) {
 		try {
 			DataSource dataSource = annotated.getIfAvailable();
-			return new JobStoreDataSource((dataSource != null) ? dataSource : all.getObject());
+			DataSource chosen = (dataSource != null) ? dataSource : all.getObject();
+			ScopedDataSources.refuse(chosen);
+			return new JobStoreDataSource(chosen);
+		}
+		catch (JobStoreException ex) {
+			throw StartupException.of(ex);
 		}
 		catch (NoUniqueBeanDefinitionException ex) {
 			throw new StartupException(

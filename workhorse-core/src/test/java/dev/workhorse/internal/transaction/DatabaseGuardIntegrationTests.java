@@ -7,7 +7,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class UnjoinedTransactionsIntegrationTests {
+class DatabaseGuardIntegrationTests {
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.create();
@@ -20,7 +20,6 @@ class UnjoinedTransactionsIntegrationTests {
 		try (HikariDataSource pool = database.database()
 			.newDataSource((config) -> config.setJdbcUrl(database.database().jdbcUrl().replace(name, alias)))) {
 			DatabaseGuard guard = new DatabaseGuard(pool, DatabaseGuard.Mode.FIXED);
-			guard.identifyStoreInAdvance();
 			assertThat(guard.storeDatabaseNames()).containsExactlyInAnyOrder(name, alias);
 		}
 	}
