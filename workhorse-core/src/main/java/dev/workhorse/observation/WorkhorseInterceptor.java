@@ -59,7 +59,8 @@ public interface WorkhorseInterceptor {
 
 	/**
 	 * Run around the call of a batch handler and its transaction. {@link #aroundAttempt}
-	 * is not called for these jobs.
+	 * is not called for these jobs. If you override that method, a worker with a batch
+	 * handler starts only if you override this one too.
 	 * @param <T> the type of the result
 	 * @param jobs the attempts, all of one type and queue
 	 * @param traceContexts the trace context of each job, in the same order

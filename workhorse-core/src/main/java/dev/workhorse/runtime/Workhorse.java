@@ -62,6 +62,8 @@ public final class Workhorse {
 
 	private final Internals internals;
 
+	private final StoreSettings settings;
+
 	private final FirstMinute firstMinute;
 
 	private final Queue queue;
@@ -99,6 +101,7 @@ public final class Workhorse {
 		this.stores = (settings.stores != null) ? new DeclaredStores(settings.stores, settings)
 				: new SingleStore(settings);
 		this.internals = new NodeInternals(settings);
+		this.settings = settings;
 		this.firstMinute = settings.firstMinute;
 		this.workerSettingsForHandlers = configuration.workerSettingsForHandlers();
 		this.handlers = configuration.directlyAddedHandlers();
@@ -216,6 +219,7 @@ public final class Workhorse {
 			if (this.startedWorker == null) {
 				logger.info("Starting Workhorse {} with schema version {}", Release.VERSION, JobSchema.VERSION);
 				this.handlers = this.allHandlers.get();
+				this.settings.checkInterceptors(this.handlers);
 				NodeWorker started = new NodeWorker(this.workerSettingsForHandlers.apply(this.handlers.values()),
 						this.handlers, timer.get(), this.internals.nodeSetups().applicationVersion());
 				this.firstMinute.begin();

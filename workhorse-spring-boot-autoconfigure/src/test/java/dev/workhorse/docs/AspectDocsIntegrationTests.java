@@ -41,7 +41,7 @@ class AspectDocsIntegrationTests {
 			.filter((line) -> line.startsWith(PROPERTY))
 			.findFirst()
 			.orElseThrow();
-		assertFailuresOfAJobThatSleeps(PROPERTY + "none", 1);
+		assertFailuresOfAJobThatSleeps("workhorse.enabled=true", 1);
 		assertFailuresOfAJobThatSleeps(setting.replace("com.example", getClass().getName()), 0);
 	}
 

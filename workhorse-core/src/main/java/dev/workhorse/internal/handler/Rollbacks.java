@@ -40,6 +40,13 @@ public final class Rollbacks {
 	}
 
 	/**
+	 * Whether an error says that a commit was refused because the handler had lost a job.
+	 */
+	public static boolean isCausedByLostJob(Throwable error) {
+		return Causes.of(error).stream().anyMatch(CommitRefusedException.class::isInstance);
+	}
+
+	/**
 	 * Whether an error only says that an earlier failure has aborted the transaction or
 	 * made it rollback-only.
 	 */

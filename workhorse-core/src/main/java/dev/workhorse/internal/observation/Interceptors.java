@@ -1,14 +1,14 @@
 package dev.workhorse.internal.observation;
 
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
+import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
-import dev.workhorse.internal.setup.SetupWarning;
-import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.observation.EmitCall;
 import dev.workhorse.observation.EnqueueCall;
 import dev.workhorse.observation.WorkhorseInterceptor;
@@ -45,19 +45,28 @@ public record Interceptors(WorkhorseInterceptor outer, WorkhorseInterceptor inne
 	}
 
 	/**
-	 * Warn about each interceptor in a chain that overrides {@code aroundAttempt} but not
-	 * {@code aroundBatch}, and so would miss batch handlers.
+	 * Refuse an interceptor in a chain that overrides {@code aroundAttempt} but not
+	 * {@code aroundBatch}, if there is a batch handler. That handler would run without
+	 * whatever the interceptor sets or checks, such as a tenant.
 	 */
-	public static void warnIfBatchesAreMissed(WorkhorseInterceptor interceptor) {
+	public static void requireBatchesAreCovered(WorkhorseInterceptor interceptor,
+			Collection<HandlerDefinition> handlers) {
 		if (interceptor instanceof Interceptors chain) {
-			warnIfBatchesAreMissed(chain.outer());
-			warnIfBatchesAreMissed(chain.inner());
+			requireBatchesAreCovered(chain.outer(), handlers);
+			requireBatchesAreCovered(chain.inner(), handlers);
+			return;
 		}
-		else if (overrides(interceptor, "aroundAttempt") && !overrides(interceptor, "aroundBatch")) {
-			SetupWarnings.shared()
-				.report(SetupWarning.UNINTERCEPTED_BATCHES,
-						"{} does not apply to batch handlers; override aroundBatch as well as aroundAttempt",
-						interceptor.getClass().getName());
+		List<String> batchTypes = handlers.stream()
+			.filter((handler) -> handler.batching() != null)
+			.map(HandlerDefinition::type)
+			.sorted()
+			.toList();
+		if (!batchTypes.isEmpty() && overrides(interceptor, "aroundAttempt")
+				&& !overrides(interceptor, "aroundBatch")) {
+			throw new IllegalStateException(("The batch handlers of %s would run without the interceptor %s, which "
+					+ "overrides aroundAttempt but not aroundBatch; override aroundBatch too, and just return "
+					+ "proceed.call() there if batches need nothing")
+				.formatted(batchTypes, ClassUtils.getUserClass(interceptor).getName()));
 		}
 	}
 

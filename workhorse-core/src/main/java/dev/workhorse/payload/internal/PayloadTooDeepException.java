@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public class PayloadTooDeepException extends PayloadException {
 
-	private static final String NEXT_STEP = "flatten it. If it is a handler's result, return an id instead";
+	private static final String NEXT_STEP = "flatten it";
 
 	/** The depth limit of the codec, if it is known. */
 	private final @Nullable Integer maxDepth;

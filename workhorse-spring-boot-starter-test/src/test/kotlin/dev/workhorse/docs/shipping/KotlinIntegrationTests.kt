@@ -198,8 +198,8 @@ class KotlinIntegrationTests @Autowired constructor(
 	}
 
 	@ParameterizedTest
-	@CsvSource("closing,work done", "counting,work")
-	fun `aspect with use takes a wait neither for the end nor for a failure`(aspect: String, expected: String) {
+	@CsvSource("closing,work done", "counting,failure work")
+	fun `aspect that is not named sees a wait as an error and not as the end`(aspect: String, expected: String) {
 		queue.enqueue("upload.$aspect")
 		jobs.runDue()
 		jobs.advance(Duration.ofDays(1))

@@ -13,6 +13,7 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.payload.PayloadException;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The errors of results that cannot be stored.
+ * A result that cannot be stored makes its job a dead letter at once.
  */
 @Tag(Kind.EXHAUSTIVE)
 class ResultJsonIntegrationTests {
@@ -44,13 +45,14 @@ class ResultJsonIntegrationTests {
 		return Stream.of(false, true)
 			.flatMap((batch) -> Stream.of(
 					Arguments.of(batch, InvalidRequestException.class, (Supplier<?>) () -> "x".repeat(2_000)),
+					Arguments.of(batch, InvalidRequestException.class, (Supplier<?>) () -> "a\0b"),
 					Arguments.of(batch, PayloadException.class, (Supplier<?>) () -> new Detached(List.of())),
 					Arguments.of(batch, PayloadTooDeepException.class, (Supplier<?>) Order::withALine)));
 	}
 
 	@ParameterizedTest
 	@MethodSource("entities")
-	void everyAttemptRunsTheHandlerUntilItReturnsAnId(boolean batch, Class<?> error, Supplier<?> entity) {
+	void handlerRunsOnceAndSucceedsWhenItReturnsAnId(boolean batch, Class<?> error, Supplier<?> entity) {
 		String type = database.unique("type");
 		AtomicReference<Object> result = new AtomicReference<>(entity.get());
 		AtomicInteger calls = new AtomicInteger();
@@ -65,16 +67,16 @@ class ResultJsonIntegrationTests {
 			.maxPayloadBytes(1_024)
 			.handler(handler.maxAttempts(3).retryPolicy(RetryPolicy.fixed(Duration.ofMinutes(1)))));
 		UUID job = node.queue().enqueue(type, "x");
-		for (int attempt = 1; attempt <= 2; attempt++) {
-			node.run(job);
-			database.clock().advance(Duration.ofMinutes(2));
-		}
-		assertThat(calls).hasValue(2);
-		assertThat(this.nodes.job(job).errors()).hasSize(2).allSatisfy((stored) -> {
-			assertThat(stored.type()).isEqualTo(error.getName());
-			assertThat(stored.message()).endsWith("return an id instead, because every attempt runs the handler again");
+		node.run(job);
+		assertThat(calls).hasValue(1);
+		assertThat(this.nodes.job(job).state()).isEqualTo(JobState.FAILED);
+		assertThat(this.nodes.job(job).errors()).singleElement().satisfies((stored) -> {
+			assertThat(stored.type()).isEqualTo(PermanentFailureException.class.getName());
+			assertThat(stored.message()).contains("its result cannot be stored", "such as an id");
+			assertThat(stored.stack()).contains(error.getName());
 		});
 		result.set(7);
+		job = node.queue().enqueue(type, "x");
 		node.run(job);
 		assertThat(this.nodes.job(job).state()).isEqualTo(JobState.SUCCEEDED);
 	}

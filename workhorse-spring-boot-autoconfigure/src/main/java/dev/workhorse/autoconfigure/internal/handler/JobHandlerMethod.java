@@ -19,7 +19,6 @@ import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobFailureHandler;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.aop.framework.Advised;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -61,6 +60,10 @@ final class JobHandlerMethod implements Handler<Object> {
 		int payload = this.signature.payloadIndex();
 		this.validation = (payload >= 0)
 				? PayloadValidation.of(method.getParameterAnnotations()[payload], beanFactory, toString()) : null;
+	}
+
+	Method method() {
+		return this.method;
 	}
 
 	Type payloadType() {
@@ -126,8 +129,7 @@ final class JobHandlerMethod implements Handler<Object> {
 	@Nullable Object call(@Nullable Object[] arguments) throws Exception {
 		Object bean = this.beanFactory.getBean(this.beanName);
 		Method target = this.invocableMethodsByClass.computeIfAbsent(bean.getClass(), this::findInvocableMethod);
-		return (bean instanceof Advised) ? new AdvisedCall(this, target).run(() -> call(target, bean, arguments))
-				: call(target, bean, arguments);
+		return new AdvisedCall(this, bean, target).run(() -> call(target, bean, arguments));
 	}
 
 	private static @Nullable Object call(Method target, Object bean, @Nullable Object[] arguments) throws Exception {

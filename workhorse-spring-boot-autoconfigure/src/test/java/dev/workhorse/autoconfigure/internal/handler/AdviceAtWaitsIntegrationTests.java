@@ -46,8 +46,8 @@ import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * No advice takes a wait for a failure, and advice that acts after a return still waits
- * for the end of the job.
+ * Advice that is named sees a wait as a return. Other advice that acts after a return
+ * waits for the end of the job.
  */
 @SpringJUnitConfig
 @DirtiesContext
@@ -64,6 +64,8 @@ class AdviceAtWaitsIntegrationTests {
 	@DynamicPropertySource
 	static void connect(DynamicPropertyRegistry properties) {
 		properties.add("spring.datasource.url", database::jdbcUrl);
+		properties.add("workhorse.advice.hide-waits-from", () -> String.join(",", Counting.class.getName(),
+				Delegating.class.getName(), Decorating.class.getName(), Misled.class.getName()));
 	}
 
 	@BeforeEach

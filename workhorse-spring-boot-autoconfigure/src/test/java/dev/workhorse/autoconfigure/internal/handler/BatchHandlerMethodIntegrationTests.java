@@ -20,7 +20,6 @@ import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.MDC;
@@ -28,8 +27,6 @@ import org.slf4j.MDC;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.validation.Validator;
 import org.springframework.validation.annotation.Validated;
@@ -40,7 +37,6 @@ import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 /**
  * Tests for annotated methods that take a batch.
  */
-@ExtendWith(OutputCaptureExtension.class)
 class BatchHandlerMethodIntegrationTests {
 
 	@AutoClose
@@ -50,14 +46,10 @@ class BatchHandlerMethodIntegrationTests {
 		.withBean(WorkhorseCustomizer.class, () -> WorkhorseBuilder::manual);
 
 	@Test
-	void invalidItemFailsAloneAndSharedLoggingContextIsRestored(CapturedOutput output) {
+	void invalidItemFailsAloneAndSharedLoggingContextIsRestored() {
 		this.application.withBean(Sums.class)
-			.withBean(OnlyAttempts.class)
-			.withBean(Validator.class, () -> Validator.forInstanceOf(List.class, (list, errors) -> {
-				if (list.isEmpty()) {
-					errors.reject("is empty");
-				}
-			}))
+			.withBean(AttemptsAndBatches.class)
+			.withBean(Validator.class, BatchHandlerMethodIntegrationTests::validator)
 			.withConfiguration(AutoConfigurations.of(WorkhorseLoggingAutoConfiguration.class))
 			.withPropertyValues("workhorse.context.mdc=import", "workhorse.attempt-log.level=info")
 			.run((context) -> {
@@ -69,9 +61,28 @@ class BatchHandlerMethodIntegrationTests {
 				assertThat(node.runNext().orElseThrow().jobId()).isEqualTo(invalid);
 				assertThat(node.workflows().await(valid, String.class, Duration.ofMillis(1))).isEqualTo("seven: 3");
 				assertThat(node.jobs().find(invalid).orElseThrow().state()).isEqualTo(JobState.FAILED);
-				assertThat(output).containsOnlyOnce("does not apply to batch handlers")
-					.contains(OnlyAttempts.class.getName());
 			});
+	}
+
+	@Test
+	void interceptorThatSaysNothingAboutBatchesIsRefused() {
+		this.application.withBean(Sums.class)
+			.withBean(Validator.class, BatchHandlerMethodIntegrationTests::validator)
+			.withBean(OnlyAttempts.class)
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContainingAll("[sum]", OnlyAttempts.class.getName(), "override aroundBatch"));
+	}
+
+	@Test
+	void interceptorNeedsNothingForBatchesWhereNoneRuns() {
+		this.application.withBean(OnlyAttempts.class).run((context) -> assertThat(context).hasNotFailed());
+		TestJobStore.application(database)
+			.withPropertyValues("workhorse.worker.enabled=false")
+			.withBean(Sums.class)
+			.withBean(Validator.class, BatchHandlerMethodIntegrationTests::validator)
+			.withBean(OnlyAttempts.class)
+			.run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	@ParameterizedTest
@@ -83,6 +94,14 @@ class BatchHandlerMethodIntegrationTests {
 				new JobHandlerMethod(new DefaultListableBeanFactory(), "bean", Mistakes.class, method),
 				method.getAnnotation(JobHandler.class)))
 			.withMessageContaining(message);
+	}
+
+	private static Validator validator() {
+		return Validator.forInstanceOf(List.class, (list, errors) -> {
+			if (list.isEmpty()) {
+				errors.reject("is empty");
+			}
+		});
 	}
 
 	static class Sums {
@@ -100,6 +119,16 @@ class BatchHandlerMethodIntegrationTests {
 		@Override
 		public <T> T aroundAttempt(JobContext job, Map<String, String> traceContext, Callable<T> proceed) {
 			throw new AssertionError("Not for batches");
+		}
+
+	}
+
+	static class AttemptsAndBatches extends OnlyAttempts {
+
+		@Override
+		public <T> T aroundBatch(List<JobContext> jobs, List<Map<String, String>> traceContexts, Callable<T> proceed)
+				throws Exception {
+			return proceed.call();
 		}
 
 	}

@@ -1,6 +1,6 @@
 package dev.workhorse.autoconfigure.internal.handler;
 
-import java.io.Closeable;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -13,6 +13,7 @@ import dev.workhorse.handler.JobHandler;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
+import org.aopalliance.aop.Advice;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aspectj.lang.ProceedingJoinPoint;
 import org.aspectj.lang.annotation.Around;
@@ -21,14 +22,13 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.function.ThrowingSupplier;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
-import org.slf4j.MDC;
 
 import org.springframework.aop.Advisor;
+import org.springframework.aop.AfterReturningAdvice;
+import org.springframework.aop.ThrowsAdvice;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -38,6 +38,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.resilience.annotation.ConcurrencyLimitBeanPostProcessor;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.TransactionManager;
@@ -65,37 +66,43 @@ class HiddenWaitsIntegrationTests {
 	private static final List<String> seen = new CopyOnWriteArrayList<>();
 
 	@ParameterizedTest
-	@ValueSource(classes = { LogsInLambda.class, LogsInHelpers.class, ProceedsInHelper.class, IsLambda.class,
-			SharesItsClass.class, ClosesAndRethrows.class })
-	void adviceActsOnlyAfterTheWork(Class<?> advice) {
-		assertThat(run(advice)).isEqualTo("work done");
-	}
-
-	@ParameterizedTest
-	@ValueSource(classes = { Counts.class, CountsInHelper.class, CountsBesideResource.class,
-			CountsBehindInterface.class, CountsAroundLambda.class, CountsAroundObject.class, IsCountingLambda.class })
-	void adviceThatCountsFailuresCountsNoWait(Class<?> advice) {
-		assertThat(run(advice)).isEqualTo("done work done");
+	@CsvSource({ "Acts, work done", "IsLambda, work done", "Counts, threw work done", "ActsOrCounts, threw work done",
+			"OnlyCounts, work" })
+	void adviceThatIsNotNamedActsOnlyAfterTheWork(String advice, String expected) throws ClassNotFoundException {
+		assertThat(run(Class.forName(HERE + "$" + advice))).isEqualTo(expected);
 	}
 
 	@Test
-	void guessIsLoggedWithTheNameToSet(CapturedOutput output) {
-		run(Counts.class);
-		assertThat(output).containsOnlyOnce("Guessed that")
-			.contains(HERE + "$Counts.around should see a handler's wait as a return");
+	void adviceThatIsNamedCountsNoWait() {
+		assertThat(run(Counts.class, SETTING + Counts.class.getName())).isEqualTo("done work done");
+	}
+
+	@Test
+	void librariesStayNamedBesideTheApplicationsAdvice() {
+		Advice library = new ConcurrencyLimitBeanPostProcessor() {
+
+			Advice advice() {
+				return this.advisor.getAdvice();
+			}
+
+		}.advice();
+		assertThat(new HiddenWaits(new AdviceProperties(null)).hidesWaitsFrom(library)).isTrue();
+		assertThat(new HiddenWaits(new AdviceProperties(List.of("com.example"))).hidesWaitsFrom(library)).isTrue();
+		assertThat(new HiddenWaits(new AdviceProperties(List.of("none"))).hidesWaitsFrom(library)).isFalse();
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "none", "" })
 	void settingCanHideWaitsFromNoAdvice(String value, CapturedOutput output) {
 		assertThat(run(Counts.class, SETTING + value)).isEqualTo("threw work done");
+		assertThat(run(OnlyCounts.class, SETTING + value)).isEqualTo("threw work");
 		assertThat(output).doesNotContain("hide-waits-from");
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "dev.workhorse", "HERE$LogsInLambda", "HERE.LogsInLambda", "HERE.LogsInLambda.around" })
+	@ValueSource(strings = { "dev.workhorse", "HERE$Acts", "HERE.Acts", "HERE.Acts.around" })
 	void settingNamesAPackageClassOrMethod(String name, CapturedOutput output) {
-		assertThat(run(LogsInLambda.class, SETTING + name.replace("HERE", HERE))).isEqualTo("done work done");
+		assertThat(run(Acts.class, SETTING + name.replace("HERE", HERE))).isEqualTo("done work done");
 		assertThat(output).doesNotContain("hide-waits-from");
 	}
 
@@ -138,19 +145,8 @@ class HiddenWaitsIntegrationTests {
 		return result;
 	}
 
-	private static Object count(ThrowingSupplier<Object> call) throws Throwable {
-		try {
-			return done(call.get());
-		}
-		catch (Throwable ex) {
-			seen.add("threw");
-			throw ex;
-		}
-	}
-
-	private static Advisor advisor(MethodInterceptor interceptor) {
-		return new DefaultPointcutAdvisor(AnnotationMatchingPointcut.forMethodAnnotation(JobHandler.class),
-				interceptor);
+	private static Advisor advisor(Advice advice) {
+		return new DefaultPointcutAdvisor(AnnotationMatchingPointcut.forMethodAnnotation(JobHandler.class), advice);
 	}
 
 	static class Sleeper {
@@ -171,78 +167,12 @@ class HiddenWaitsIntegrationTests {
 
 	}
 
-	interface Namer {
-
-		String nameOf(ProceedingJoinPoint call);
-
-	}
-
-	interface Wrapper {
-
-		Object around(ProceedingJoinPoint call) throws Throwable;
-
-	}
-
-	record Entry(ProceedingJoinPoint call) {
-
-		static String indent(ProceedingJoinPoint call, int depth) {
-			return (depth > 0) ? " " + indent(call, depth - 1) : call.toString();
-		}
-
-	}
-
 	@Aspect
-	static class LogsInLambda {
-
-		@Around(HANDLER)
-		Object around(ProceedingJoinPoint call) throws Throwable {
-			LoggerFactory.getLogger(HERE).atTrace().log(() -> "Calling " + call.getSignature());
-			return done(call.proceed());
-		}
-
-	}
-
-	@Aspect
-	static class LogsInHelpers {
-
-		@Around(HANDLER)
-		Object around(ProceedingJoinPoint call) throws Throwable {
-			Namer namer = ProceedingJoinPoint::toShortString;
-			LoggerFactory.getLogger(HERE).trace("{} {} {}", namer.nameOf(call), new Entry(call), Entry.indent(call, 1));
-			return done(call.proceed());
-		}
-
-	}
-
-	@Aspect
-	static class ProceedsInHelper {
-
-		@Around(HANDLER)
-		Object around(ProceedingJoinPoint call) throws Throwable {
-			Closeable scope = MDC.putCloseable("call", "sleep");
-			try (scope) {
-				return new LogsInLambda().around(call);
-			}
-		}
-
-	}
-
-	@Aspect
-	static class SharesItsClass {
+	static class Acts {
 
 		@Around(HANDLER)
 		Object around(ProceedingJoinPoint call) throws Throwable {
 			return done(call.proceed());
-		}
-
-		Object unrelated(ProceedingJoinPoint call) throws Throwable {
-			try {
-				return done(call.proceed());
-			}
-			catch (Throwable ex) {
-				seen.add("threw");
-				throw ex;
-			}
 		}
 
 	}
@@ -263,115 +193,46 @@ class HiddenWaitsIntegrationTests {
 
 	}
 
-	@Aspect
-	static class CountsInHelper {
-
-		@Around(HANDLER)
-		Object around(ProceedingJoinPoint call) throws Throwable {
-			return (call.getArgs().length == 0) ? call.proceed() : new Counts().around(call);
-		}
-
-	}
-
-	@Aspect
-	static class CountsBehindInterface {
-
-		@Around(HANDLER)
-		Object around(ProceedingJoinPoint call) throws Throwable {
-			Wrapper wrapper = new Counts()::around;
-			return (call.getArgs().length == 0) ? call.proceed() : wrapper.around(call);
-		}
-
-	}
-
-	@Aspect
-	static class CountsAroundLambda {
-
-		@Around(HANDLER)
-		Object around(ProceedingJoinPoint call) throws Throwable {
-			return (call.getArgs().length == 0) ? call.proceed() : count(() -> call.proceed(call.getArgs()));
-		}
-
-	}
-
-	@Aspect
-	static class CountsAroundObject {
-
-		@Around(HANDLER)
-		Object around(ProceedingJoinPoint call) throws Throwable {
-			return (call.getArgs().length == 0) ? call.proceed() : count(new ThrowingSupplier<>() {
-
-				@Override
-				public Object get() throws Throwable {
-					return call.proceed();
-				}
-
-			});
-		}
-
-	}
-
-	@Aspect
-	static class ClosesAndRethrows {
-
-		@Around(HANDLER)
-		Object around(ProceedingJoinPoint call) throws Throwable {
-			Closeable scope = MDC.putCloseable("call", "sleep");
-			try (scope) {
-				return done(call.proceed());
-			}
-			catch (Throwable ex) {
-				LoggerFactory.getLogger(HERE).trace("Left", ex);
-				throw ex;
-			}
-		}
-
-	}
-
-	@Aspect
-	static class CountsBesideResource {
-
-		@Around(HANDLER)
-		Object around(ProceedingJoinPoint call) throws Throwable {
-			Closeable scope = MDC.putCloseable("call", Entry.indent(call, 0));
-			try (scope) {
-				return done(call.proceed());
-			}
-			catch (Throwable ex) {
-				seen.add("threw");
-				throw ex;
-			}
-		}
-
-	}
-
 	static class IsLambda {
 
 		@Bean
 		static Advisor recording() {
-			return advisor((call) -> done(call.proceed()));
+			return advisor((MethodInterceptor) (call) -> done(call.proceed()));
 		}
 
 	}
 
-	static class IsCountingLambda {
+	public static class FailureCounter implements ThrowsAdvice {
 
-		@Bean
-		static Advisor passing() {
-			return advisor((call) -> call.proceed());
+		public void afterThrowing(Throwable ex) {
+			seen.add("threw");
 		}
+
+	}
+
+	public static class OutcomeCounter extends FailureCounter implements AfterReturningAdvice {
+
+		@Override
+		public void afterReturning(Object result, Method method, Object[] arguments, Object target) {
+			done(result);
+		}
+
+	}
+
+	static class OnlyCounts {
 
 		@Bean
 		static Advisor counting() {
-			return advisor((call) -> {
-				try {
-					return done(call.proceed());
-				}
-				catch (Throwable ex) {
-					seen.add("threw");
-					throw ex;
-				}
-			});
+			return advisor(new FailureCounter());
+		}
+
+	}
+
+	static class ActsOrCounts {
+
+		@Bean
+		static Advisor counting() {
+			return advisor(new OutcomeCounter());
 		}
 
 	}

@@ -15,15 +15,12 @@ import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.transaction.autoconfigure.TransactionManagerCustomizationAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -35,6 +32,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionTimedOutException;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.annotation.Transactional;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -104,15 +102,12 @@ class TransactionalHandlerIntegrationTests {
 	}
 
 	@Test
-	@ExtendWith(OutputCaptureExtension.class)
-	void defaultTimeoutLimitsTheJobsTransactionButNotOneWithItsOwnTimeout(CapturedOutput output) {
+	void defaultTimeoutLimitsTheJobsTransactionButNotOneWithItsOwnTimeout() {
 		TestJobStore.application(database)
 			.withConfiguration(AutoConfigurations.of(TransactionManagerCustomizationAutoConfiguration.class))
 			.withUserConfiguration(Timeouts.class)
 			.withPropertyValues("spring.transaction.default-timeout=0s")
 			.run((context) -> {
-				assertThat(output).containsPattern("\\[timeout] has no effect.* ends with the executionTimeout or with "
-						+ "spring.transaction.default-timeout, whichever is shorter.*remove transactional = true");
 				Queue queue = context.getBean(Queue.class);
 				assertThat(TestJobStore.awaitFinished(context, queue.enqueue("timeout.joined")).errors())
 					.extracting((error) -> error.type())
@@ -120,6 +115,28 @@ class TransactionalHandlerIntegrationTests {
 				assertThat(TestJobStore.awaitFinished(context, queue.enqueue("timeout.own")).state())
 					.isEqualTo(JobState.SUCCEEDED);
 			});
+	}
+
+	@Test
+	void isolationIsRefusedUntilTheHandlerBeginsItsOwnTransaction() {
+		ApplicationContextRunner application = bare().withUserConfiguration(OwnManager.class, OtherManager.class,
+				Annotations.class);
+		application.withBean("ledger", SerializableAndTransactional.class)
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContainingAll("bean 'ledger'", "[isolation]", "remove transactional = true"));
+		application.withBean(OnlySerializable.class).run((context) -> {
+			UUID job = context.getBean(Queue.class).enqueue("isolation");
+			assertThat(TestJobStore.awaitFinished(context, job).result()).isEqualTo("\"serializable\"");
+		});
+	}
+
+	@Test
+	void isolationOfAnotherDataSourceIsAccepted() {
+		DataSource reports = new DriverManagerDataSource(database.jdbcUrl());
+		bare().withUserConfiguration(OwnManager.class, Annotations.class)
+			.withBean("reports", PlatformTransactionManager.class, () -> new JdbcTransactionManager(reports))
+			.withBean(SerializableReport.class)
+			.run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	private static ApplicationContextRunner bare() {
@@ -196,6 +213,40 @@ class TransactionalHandlerIntegrationTests {
 		@Transactional(timeout = 3_600)
 		void own() {
 			this.jdbc.execute("select 1");
+		}
+
+	}
+
+	static class SerializableAndTransactional {
+
+		@JobHandler(value = "isolation", transactional = true)
+		@Transactional(transactionManager = "own", isolation = Isolation.SERIALIZABLE)
+		void handle() {
+		}
+
+	}
+
+	static class OnlySerializable {
+
+		private final JdbcTemplate jdbc;
+
+		OnlySerializable(JdbcTemplate jdbc) {
+			this.jdbc = jdbc;
+		}
+
+		@JobHandler("isolation")
+		@Transactional(transactionManager = "own", isolation = Isolation.SERIALIZABLE)
+		String handle() {
+			return this.jdbc.queryForObject("show transaction_isolation", String.class);
+		}
+
+	}
+
+	static class SerializableReport {
+
+		@JobHandler(value = "report", transactional = true)
+		@Transactional(transactionManager = "reports", isolation = Isolation.SERIALIZABLE)
+		void handle() {
 		}
 
 	}

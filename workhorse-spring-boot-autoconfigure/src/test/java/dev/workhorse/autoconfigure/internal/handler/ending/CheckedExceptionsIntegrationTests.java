@@ -3,16 +3,20 @@ package dev.workhorse.autoconfigure.internal.handler.ending;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Properties;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
+import dev.workhorse.EnqueueResult;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.autoconfigure.internal.handler.ending.ScriptedHandlers.Script;
@@ -48,25 +52,33 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.EnableAspectJAutoProxy;
 import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.resilience.annotation.EnableResilientMethods;
+import org.springframework.resilience.annotation.Retryable;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.interceptor.NameMatchTransactionAttributeSource;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
- * When a checked exception rolls back a {@code @Transactional} method in a job, and when
- * Spring's commit stays.
+ * A checked exception or a lost job rolls back a {@code @Transactional} handler. Its
+ * services keep Spring's commit, unless they were stopped.
  */
 @SpringJUnitConfig({ JdbcEndingsIntegrationTests.Application.class, CheckedExceptionsIntegrationTests.Undeclared.class,
-		CheckedExceptionsIntegrationTests.Fallback.class })
+		CheckedExceptionsIntegrationTests.Fallback.class, CheckedExceptionsIntegrationTests.Translator.class,
+		CheckedExceptionsIntegrationTests.WovenAspect.class, CheckedExceptionsIntegrationTests.Woven.class,
+		CheckedExceptionsIntegrationTests.Namesake.class, CheckedExceptionsIntegrationTests.WovenInProxy.class })
 @DirtiesContext
 @ExtendWith(OutputCaptureExtension.class)
 @Tag(Kind.EXHAUSTIVE)
@@ -113,9 +125,11 @@ class CheckedExceptionsIntegrationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "undeclared, effect, 1", "undeclared, checkpoint, 1", "undeclared, service, 1",
-			"undeclared.batch, effect, 1", "annotation, effect, 3", "undeclared.keeping, effect, 3",
-			"undeclared, handler, 3" })
-	void undeclaredExceptionOfAStepRollsBack(String type, String thrower, int debits) {
+			"undeclared.batch, effect, 1", "annotation, effect, 1", "undeclared.keeping, effect, 3",
+			"undeclared, handler, 1", "annotation, handler, 1", "undeclared.jakarta, handler, 1",
+			"undeclared.retried, handler, 1", "undeclared.translated, handler, 1", "woven, handler, 1",
+			"woven.proxied, handler, 1", "woven.keeping, handler, 3" })
+	void checkedExceptionRollsBackUnlessARuleNamesIt(String type, String thrower, int debits) {
 		assertThat(run(type, (job) -> {
 			debit();
 			switch (thrower) {
@@ -129,20 +143,20 @@ class CheckedExceptionsIntegrationTests {
 	}
 
 	@Test
-	void effectIsRetriedWithTheValueOfAnEarlierCheckpoint() {
+	void effectIsRetriedWithTheKeyThatAnEarlierEffectHasMade() {
 		Set<UUID> keys = ConcurrentHashMap.newKeySet();
 		run("undeclared", (job) -> {
-			keys.add(job.checkpoint("key", UUID.class, UUID::randomUUID));
+			keys.add(job.effect("key", UUID.class, UUID::randomUUID));
 			transferInEffect(job);
 		});
 		assertThat(keys).hasSize(1);
 	}
 
 	@Test
-	void rowThatAnEarlierEffectHasReportedStays() {
+	void noRollbackForKeepsTheRowThatAnEarlierEffectHasReported() {
 		String rows = "select cast(entry as text) from entry";
 		List<String> reported = new CopyOnWriteArrayList<>();
-		run("undeclared", (job) -> {
+		run("undeclared.keeping", (job) -> {
 			if (debits() == 0) {
 				debit();
 			}
@@ -152,14 +166,81 @@ class CheckedExceptionsIntegrationTests {
 		assertThat(this.jdbc.queryForList(rows, String.class)).isEqualTo(reported);
 	}
 
-	@Test
-	void handlerWithoutEffectsKeepsTheCheckpointOfAnOutsideCall() {
-		AtomicInteger charges = new AtomicInteger();
-		run("undeclared", (job) -> {
-			job.checkpoint("charge", Integer.class, charges::incrementAndGet);
+	@ParameterizedTest
+	@CsvSource({ "undeclared, 3", "undeclared.keeping, 1" })
+	void checkpointIsRolledBackWithTheHandlersWrites(String type, int runs) {
+		AtomicInteger checkpoints = new AtomicInteger();
+		run(type, (job) -> {
+			job.checkpoint("first", Integer.class, checkpoints::incrementAndGet);
 			job.checkpoint("transfer", Integer.class, this::transfer);
 		});
-		assertThat(charges).hasValue(1);
+		assertThat(checkpoints).hasValue(runs);
+	}
+
+	@Test
+	void waitCommitsAWovenTransaction() {
+		assertThat(run("woven", (job) -> {
+			job.checkpoint("debit", Boolean.class, () -> {
+				debit();
+				return true;
+			});
+			job.sleep("nap", Duration.ofMillis(1));
+		})).isEqualTo(JobState.SUCCEEDED);
+		assertThat(debits()).isOne();
+	}
+
+	@Test
+	void serviceWithTheNameOfItsHandlerKeepsItsCommit() {
+		this.scripts.byName.put("service", (job) -> {
+			debit();
+			transfer();
+		});
+		assertThat(run("namesake",
+				(job) -> assertThatException().isThrownBy(() -> this.undeclared.handle("service", job))))
+			.isEqualTo(JobState.SUCCEEDED);
+		assertThat(debits()).isOne();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "undeclared.keeping", "undeclared.retried" })
+	void handlerThatReturnsAfterItsTimeoutNeitherCommitsNorIsCalledAgain(String type) {
+		AtomicInteger calls = new AtomicInteger();
+		this.scripts.byName.put("script", (job) -> {
+			calls.incrementAndGet();
+			debit();
+			CompletableFuture.runAsync(() -> Timers.timeOut(this.node)).join();
+			Thread.interrupted();
+		});
+		UUID job = this.node.queue()
+			.enqueue(type, "script", OPTIONS.maxAttempts(1).executionTimeout(Duration.ofHours(1)));
+		Polling.await("the end of the call").until(this.scripts.endedCalls(job)::tryAcquire);
+		assertThat(awaitEnd(job)).isEqualTo(JobState.FAILED);
+		assertThat(calls).hasValue(1);
+		assertThat(debits()).isZero();
+	}
+
+	@Test
+	void batchThatHasLostOneJobRollsBackAndRunsTheOtherAgain() {
+		AtomicBoolean first = new AtomicBoolean(true);
+		List<UUID> lost = new CopyOnWriteArrayList<>();
+		this.scripts.batch = (items) -> {
+			items.forEach((item) -> debit());
+			if (first.getAndSet(false)) {
+				JobContext job = items.get(0).context();
+				lost.add(job.jobId());
+				asOperator(() -> this.jdbc.update(
+						"update workhorse.job_run set fence = fence + 1, lease_until = lease_until + interval '1 hour' where job_id = ?",
+						job.jobId()));
+				Polling.await("the loss").until(job::isLeaseLost);
+				items.forEach((item) -> item.succeed(items.size()));
+			}
+		};
+		EnqueueRequest request = new EnqueueRequest("annotation.batch", "item", OPTIONS.maxAttempts(1));
+		List<EnqueueResult> jobs = this.node.queue().enqueueAll(List.of(request, request));
+		Polling.await("the batch").until(() -> !lost.isEmpty());
+		UUID other = jobs.get((lost.contains(jobs.get(0).jobId())) ? 1 : 0).jobId();
+		assertThat(awaitEnd(other)).isEqualTo(JobState.SUCCEEDED);
+		assertThat(debits()).isOne();
 	}
 
 	@ParameterizedTest
@@ -173,22 +254,27 @@ class CheckedExceptionsIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "plain, before", "plain, during", "annotation, before", "attribute, during" })
-	void plainCancellationKeepsTheRowOfAServiceThatDoesNotAskForIt(String type, String when) {
-		assertThat(run(type, (job) -> {
-			if (when.equals("before")) {
-				cancel(job);
-				assertThat(job.isCancelled()).isTrue();
-			}
-			assertThatIOException().isThrownBy(() -> this.service.serve((inner) -> {
-				debit();
-				if (when.equals("during")) {
-					cancel(job);
-				}
-				this.service.serve((nested) -> transfer(), job);
-			}, job));
-		})).isEqualTo(JobState.SUCCEEDED);
+	@ValueSource(strings = { "plain", "annotation", "attribute" })
+	void cancellationThatTheHandlerHasNotSeenKeepsTheRowOfAService(String type) {
+		assertThat(run(type, (job) -> assertThatIOException().isThrownBy(() -> this.service.serve((inner) -> {
+			debit();
+			cancel(job);
+			this.service.serve((nested) -> transfer(), job);
+		}, job)))).isEqualTo(JobState.SUCCEEDED);
 		assertThat(debits()).isOne();
+	}
+
+	@Test
+	void serviceThatBeginsAfterTheHandlerHasSeenACancellationRollsBack() {
+		assertThat(run("plain", (job) -> {
+			cancel(job);
+			assertThat(job.isCancelled()).isTrue();
+			this.service.serve((inner) -> {
+				debit();
+				transfer();
+			}, job);
+		})).isEqualTo(JobState.CANCELLED);
+		assertThat(debits()).isZero();
 	}
 
 	@Test
@@ -217,8 +303,8 @@ class CheckedExceptionsIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "1, 1", "2, 0" })
-	void batchRollsBackOnlyOnceAllItsJobsAreStopped(int cancelled, int debits) {
+	@ValueSource(ints = { 0, 1, 2 })
+	void batchRollsBackHoweverManyOfItsJobsAreCancelled(int cancelled) {
 		AtomicInteger size = new AtomicInteger();
 		this.scripts.batch = (items) -> {
 			size.set(items.size());
@@ -229,7 +315,7 @@ class CheckedExceptionsIntegrationTests {
 		EnqueueRequest request = new EnqueueRequest("annotation.batch", "item", OPTIONS.maxAttempts(1));
 		this.node.queue().enqueueAll(List.of(request, request)).forEach((result) -> awaitEnd(result.jobId()));
 		assertThat(size).hasValue(2);
-		assertThat(debits()).isEqualTo(debits);
+		assertThat(debits()).isZero();
 	}
 
 	@Test
@@ -246,14 +332,18 @@ class CheckedExceptionsIntegrationTests {
 		assertThat(debits()).isZero();
 	}
 
-	@Test
-	void fallbackAroundTheTransactionKeepsItsCommit() {
-		assertThat(run("undeclared.fallback", (job) -> {
+	@ParameterizedTest
+	@CsvSource({ "undeclared.fallback, FAILED, 0", "undeclared.fallback.keeping, SUCCEEDED, 1" })
+	void fallbackAroundTheTransactionFailsTheJobUntilARuleNamesTheException(String type, JobState state, int debits) {
+		assertThat(run(type, (job) -> {
 			debit();
 			transferInEffect(job);
-		})).isEqualTo(JobState.SUCCEEDED);
-		assertThat(debits()).isOne();
+		})).isEqualTo(state);
+		assertThat(debits()).isEqualTo(debits);
 		assertThat(this.transfers).hasValue(1);
+		if (state == JobState.FAILED) {
+			Polling.await("the cure").until(() -> this.output.getAll().contains("name it in noRollbackFor"));
+		}
 	}
 
 	private void cancel(JobContext job) {
@@ -300,11 +390,12 @@ class CheckedExceptionsIntegrationTests {
 	}
 
 	@EnableAspectJAutoProxy
+	@EnableResilientMethods
 	@Aspect
 	@Order(1)
 	static class Fallback {
 
-		@Around("execution(* handleWithFallback(..))")
+		@Around("execution(* handleWithFallback*(..))")
 		Object answer(ProceedingJoinPoint call) throws Throwable {
 			try {
 				return call.proceed();
@@ -312,6 +403,85 @@ class CheckedExceptionsIntegrationTests {
 			catch (IOException ex) {
 				return "later";
 			}
+		}
+
+	}
+
+	/** Runs inside the transaction, and throws another checked exception. */
+	@Aspect
+	static class Translator {
+
+		@Around("execution(* handleWithTranslation(..))")
+		Object translate(ProceedingJoinPoint call) throws Throwable {
+			assertThat(TransactionSynchronizationManager.isActualTransactionActive()).isTrue();
+			try {
+				return call.proceed();
+			}
+			catch (IOException ex) {
+				throw new TimeoutException(ex.getMessage());
+			}
+		}
+
+	}
+
+	/** Like Spring's aspect for AspectJ, it has a source that is not a bean. */
+	static class WovenAspect extends TransactionAspectSupport {
+
+		WovenAspect(TransactionManager manager) {
+			setTransactionManager(manager);
+			NameMatchTransactionAttributeSource source = new NameMatchTransactionAttributeSource();
+			Properties rules = new Properties();
+			rules.setProperty("handle", "PROPAGATION_REQUIRED");
+			rules.setProperty("keep", "PROPAGATION_REQUIRED,+IOException");
+			source.setProperties(rules);
+			setTransactionAttributeSource(source);
+		}
+
+		void around(Class<?> type, String name, Script body, JobContext job) throws Throwable {
+			invokeWithinTransaction(ClassUtils.getMethod(type, name, String.class, JobContext.class), type, () -> {
+				body.run(job);
+				return null;
+			});
+		}
+
+	}
+
+	/** Has no proxy. Its methods call the aspect, as they do after weaving. */
+	record Woven(WovenAspect aspect, Scripts scripts) {
+
+		@JobHandler("woven")
+		public void handle(String name, JobContext job) throws Throwable {
+			this.aspect.around(getClass(), "handle", this.scripts.byName.get(name), job);
+		}
+
+		@JobHandler("woven.keeping")
+		public void keep(String name, JobContext job) throws Throwable {
+			this.aspect.around(getClass(), "keep", this.scripts.byName.get(name), job);
+		}
+
+	}
+
+	static class WovenInProxy {
+
+		@Autowired
+		private WovenAspect aspect;
+
+		@Autowired
+		private Scripts scripts;
+
+		@Retryable(delay = 1)
+		@JobHandler("woven.proxied")
+		public void handle(String name, JobContext job) throws Throwable {
+			this.aspect.around(getClass(), "handle", this.scripts.byName.get(name), job);
+		}
+
+	}
+
+	record Namesake(Scripts scripts) {
+
+		@JobHandler("namesake")
+		void handle(String name, JobContext job) throws Exception {
+			this.scripts.run(name, job);
 		}
 
 	}
@@ -341,6 +511,31 @@ class CheckedExceptionsIntegrationTests {
 		}
 
 		@Transactional(noRollbackFor = IOException.class)
+		@JobHandler("undeclared.fallback.keeping")
+		String handleWithFallbackAndRule(String name, JobContext job) {
+			return handleWithFallback(name, job);
+		}
+
+		@Transactional
+		@JobHandler("undeclared.translated")
+		void handleWithTranslation(String name, JobContext job) throws TimeoutException {
+			handle(name, job);
+		}
+
+		@jakarta.transaction.Transactional
+		@JobHandler("undeclared.jakarta")
+		void handleWithJakarta(String name, JobContext job) {
+			handle(name, job);
+		}
+
+		@Retryable(delay = 1)
+		@Transactional
+		@JobHandler("undeclared.retried")
+		void handleWithRetries(String name, JobContext job) {
+			handle(name, job);
+		}
+
+		@Transactional(noRollbackFor = Exception.class)
 		@JobHandler("undeclared.keeping")
 		void keep(String name, JobContext job) {
 			handle(name, job);
