@@ -200,14 +200,14 @@ class CallerTransactionIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void transactionOfAnotherDataSourceIsNotJoined(boolean autoCommit) {
+	void transactionOfAnotherPoolIsJoined(boolean autoCommit) {
 		try (HikariDataSource pool = pool(autoCommit)) {
 			Queue other = Workhorse.builder(pool).build().queue();
 			UUID job = database.transaction().execute((status) -> {
 				status.setRollbackOnly();
 				return other.enqueue("type", 1, options());
 			});
-			assertThat(stored(job)).isTrue();
+			assertThat(stored(job)).isFalse();
 		}
 	}
 
@@ -218,7 +218,9 @@ class CallerTransactionIntegrationTests {
 		// auto-commit off nobody would ever commit it
 		try (HikariDataSource pool = pool(autoCommit)) {
 			Queue other = Workhorse.builder(pool).keyWait(Duration.ofSeconds(5)).build().queue();
-			UUID job = database.transaction().execute((status) -> {
+			TransactionTemplate reading = database.transaction();
+			reading.setReadOnly(true);
+			UUID job = reading.execute((status) -> {
 				new JdbcTemplate(pool).queryForObject("select 1", Integer.class);
 				status.setRollbackOnly();
 				return other.enqueue("type", 1, options());
