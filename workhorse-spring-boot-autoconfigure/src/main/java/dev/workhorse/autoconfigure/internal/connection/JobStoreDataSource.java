@@ -4,7 +4,7 @@ import javax.sql.DataSource;
 
 import dev.workhorse.JobStoreException;
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
-import dev.workhorse.internal.transaction.ScopedDataSources;
+import dev.workhorse.internal.operations.reports.StarterWiring;
 
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
@@ -26,7 +26,7 @@ public final class JobStoreDataSource {
 		try {
 			DataSource dataSource = annotated.getIfAvailable();
 			DataSource chosen = (dataSource != null) ? dataSource : all.getObject();
-			ScopedDataSources.refuse(chosen);
+			StarterWiring.refuseIfScoped(chosen);
 			return new JobStoreDataSource(chosen);
 		}
 		catch (JobStoreException ex) {
