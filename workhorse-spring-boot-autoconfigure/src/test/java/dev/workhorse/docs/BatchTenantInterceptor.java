@@ -9,7 +9,7 @@ import dev.workhorse.handler.JobContext;
 /**
  * The tenant interceptor of an application that has batch handlers.
  */
-class BatchTenantInterceptor extends TenantInterceptor {
+public class BatchTenantInterceptor extends TenantInterceptor {
 
 	// tag::batch[]
 	@Override

@@ -6,6 +6,7 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.ConcurrencyKeyResolver;
+import dev.workhorse.docs.BatchTenantInterceptor;
 import dev.workhorse.docs.TenantInterceptor;
 
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -26,8 +27,8 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
  */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @EnableAutoConfiguration
-@Import({ ReplicaConfiguration.class, TenantJpaConfiguration.class, BillingConfiguration.class, TenantInterceptor.class,
-		OrderHandlers.class, ReadOnlyHandlers.class })
+@Import({ ReplicaConfiguration.class, TenantJpaConfiguration.class, BillingConfiguration.class,
+		BatchTenantInterceptor.class, OrderHandlers.class, ReadOnlyHandlers.class })
 public class ProductionApplication {
 
 	@Bean(defaultCandidate = false)
