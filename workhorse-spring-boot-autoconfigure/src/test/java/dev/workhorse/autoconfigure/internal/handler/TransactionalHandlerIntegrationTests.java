@@ -1,16 +1,22 @@
 package dev.workhorse.autoconfigure.internal.handler;
 
+import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import javax.sql.DataSource;
 
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
+import dev.workhorse.autoconfigure.WorkhorseCustomizer;
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.StatementCounter;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -118,6 +124,29 @@ class TransactionalHandlerIntegrationTests {
 	}
 
 	@Test
+	void commitOfAnAnnotatedHandlerCostsNoStatement() {
+		List<String> statements = new CopyOnWriteArrayList<>();
+		Thread test = Thread.currentThread();
+		StatementCounter counter = StatementCounter.on(database.dataSource(), (sql) -> {
+			if (test.equals(Thread.currentThread())) {
+				statements.add(sql);
+			}
+		});
+		TestJobStore.application(database)
+			.withBean(DataSource.class, counter::dataSource)
+			.withBean(WorkhorseCustomizer.class, () -> WorkhorseBuilder::manual)
+			.withBean(Annotated.class)
+			.run((context) -> {
+				Workhorse node = context.getBean(Workhorse.class);
+				UUID job = node.queue().enqueue("annotated");
+				statements.clear();
+				node.run(job);
+				assertThat(statements).containsExactly("select 'work'");
+				assertThat(node.jobs().find(job).orElseThrow().state()).isEqualTo(JobState.SUCCEEDED);
+			});
+	}
+
+	@Test
 	void isolationIsRefusedUntilTheHandlerBeginsItsOwnTransaction() {
 		ApplicationContextRunner application = bare().withUserConfiguration(OwnManager.class, OtherManager.class,
 				Annotations.class);
@@ -213,6 +242,22 @@ class TransactionalHandlerIntegrationTests {
 		@Transactional(timeout = 3_600)
 		void own() {
 			this.jdbc.execute("select 1");
+		}
+
+	}
+
+	static class Annotated {
+
+		private final JdbcTemplate jdbc;
+
+		Annotated(JdbcTemplate jdbc) {
+			this.jdbc = jdbc;
+		}
+
+		@JobHandler("annotated")
+		@Transactional
+		void handle() {
+			this.jdbc.execute("select 'work'");
 		}
 
 	}

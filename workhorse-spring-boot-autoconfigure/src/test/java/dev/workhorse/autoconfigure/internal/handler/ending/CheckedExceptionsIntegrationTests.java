@@ -22,9 +22,12 @@ import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.autoconfigure.internal.handler.ending.ScriptedHandlers.Script;
 import dev.workhorse.autoconfigure.internal.handler.ending.ScriptedHandlers.Scripts;
 import dev.workhorse.autoconfigure.internal.handler.ending.ScriptedHandlers.TransactionalBean;
+import dev.workhorse.event.DurableEventListener;
 import dev.workhorse.handler.JobContext;
+import dev.workhorse.handler.JobFailureHandler;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.JobItem;
+import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Timers;
@@ -49,6 +52,7 @@ import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.EnableAspectJAutoProxy;
 import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -140,6 +144,22 @@ class CheckedExceptionsIntegrationTests {
 			}
 		})).isEqualTo(JobState.SUCCEEDED);
 		assertThat(debits()).isEqualTo(debits);
+	}
+
+	@Test
+	void checkedExceptionRollsBackAListenerAndAFailureHandler(@Autowired ApplicationEventPublisher events) {
+		this.scripts.byName.put("follow-up", (job) -> {
+			debit();
+			throw new IOException("The bank is down");
+		});
+		events.publishEvent(new Announced("follow-up"));
+		this.node.queue().enqueue("doomed", "follow-up");
+		Polling.await("the two jobs and the failure job").until(() -> this.jdbc.queryForObject("""
+				select count(*)
+				from workhorse.job_outcome join workhorse.job on id = job_id
+				where cast(payload as text) like '%follow-up%' and state = 'failed'
+				""", Integer.class) == 3);
+		assertThat(debits()).isZero();
 	}
 
 	@Test
@@ -477,6 +497,9 @@ class CheckedExceptionsIntegrationTests {
 
 	}
 
+	record Announced(String script) {
+	}
+
 	record Namesake(Scripts scripts) {
 
 		@JobHandler("namesake")
@@ -545,6 +568,23 @@ class CheckedExceptionsIntegrationTests {
 		@JobHandler(value = "undeclared.batch", batch = 10)
 		void handleAll(List<JobItem<String>> items) {
 			items.forEach((item) -> handle(item.payload(), item.context()));
+		}
+
+		@Transactional
+		@DurableEventListener(id = "undeclared.listener", maxAttempts = 1)
+		void listen(Announced event, JobContext job) {
+			handle(event.script(), job);
+		}
+
+		@JobHandler("doomed")
+		void fail(String name) {
+			throw new PermanentFailureException("Failed");
+		}
+
+		@Transactional
+		@JobFailureHandler(value = "doomed", maxAttempts = 1)
+		void failed(String name, JobContext job) {
+			handle(name, job);
 		}
 
 		@Transactional
