@@ -2,9 +2,12 @@ package dev.workhorse.runtime;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.UUID;
 
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.api.DurableListener;
+import dev.workhorse.internal.event.NodeListeners;
 import dev.workhorse.internal.event.PostgresSubscriptions;
 import dev.workhorse.internal.failure.FailureHandlers;
 import dev.workhorse.internal.sql.SchemaJdbc;
@@ -12,8 +15,9 @@ import dev.workhorse.internal.worker.WorkerPool;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the event subscriptions and failure handlers that this node's handlers declare,
- * and periodically compares the stored ones with the handlers while the node runs.
+ * Stores the event subscriptions, failure handlers and durable listeners that this node's
+ * handlers declare, and periodically compares the stored ones with the handlers while the
+ * node runs.
  */
 final class StoreDeclarations {
 
@@ -21,11 +25,16 @@ final class StoreDeclarations {
 
 	private final FailureHandlers failureHandlers;
 
+	private final @Nullable StoreListeners listeners;
+
 	private final SchemaMode schemaMode;
 
 	private final boolean workerEnabled;
 
-	StoreDeclarations(StoreSettings configuration, SchemaJdbc workerJdbc, Duration reviewInterval) {
+	StoreDeclarations(StoreSettings configuration, StoreComponents components, Duration reviewInterval) {
+		SchemaJdbc workerJdbc = components.workerJdbc;
+		NodeListeners node = configuration.durableListeners;
+		this.listeners = (node != null) ? new StoreListeners(configuration, node, components, reviewInterval) : null;
 		this.subscriptions = new PostgresSubscriptions(workerJdbc, configuration.enqueue, reviewInterval);
 		this.failureHandlers = new FailureHandlers(workerJdbc, configuration.enqueue);
 		this.schemaMode = configuration.schemaMode;
@@ -34,6 +43,22 @@ final class StoreDeclarations {
 
 	void declareSubscriptions(Collection<HandlerDefinition> handlers) {
 		this.subscriptions.declare(handlers);
+	}
+
+	void declareAndReadListeners() {
+		if (this.listeners != null) {
+			this.listeners.start();
+		}
+	}
+
+	List<DurableListener> storedListeners() {
+		return (this.listeners != null) ? this.listeners.current() : List.of();
+	}
+
+	void stop() {
+		if (this.listeners != null) {
+			this.listeners.stop();
+		}
 	}
 
 	/**
@@ -50,10 +75,10 @@ final class StoreDeclarations {
 	}
 
 	/**
-	 * Compare the event subscriptions and failure handlers in the database with those
-	 * that this node's handlers declare. If they differ, the node may overwrite the
-	 * stored ones only if its own heartbeats have been reaching the database, because
-	 * only then can it tell which other nodes are dead.
+	 * Compare the declarations in the database with those that this node's handlers
+	 * declare. If they differ, the node may overwrite the stored ones only if its own
+	 * heartbeats have been reaching the database, because only then can it tell which
+	 * other nodes are dead.
 	 * @param worker this node's worker, {@code null} if the store is not started
 	 */
 	void compareStoredWithDeclared(Collection<HandlerDefinition> handlers, @Nullable WorkerPool worker) {
@@ -65,6 +90,9 @@ final class StoreDeclarations {
 		}
 		else if (this.workerEnabled) {
 			this.failureHandlers.reconcileDeclarations(handlers);
+		}
+		if (this.listeners != null) {
+			this.listeners.review(restorer);
 		}
 	}
 

@@ -6,6 +6,7 @@ import java.util.Map;
 
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.api.JobField;
+import dev.workhorse.internal.event.NodeListeners;
 import dev.workhorse.internal.job.TypeDefaults;
 import dev.workhorse.internal.maintenance.UnservedQueues;
 import dev.workhorse.internal.recurring.MovedSchedules;
@@ -52,7 +53,11 @@ final class StoreSetupChecks {
 	}
 
 	private Map<String, String> queuesLeftToOthers(NodeWorker node) {
-		Map<String, String> typeByQueue = new HashMap<>(this.configuration.listenerTypeByQueue);
+		Map<String, String> typeByQueue = new HashMap<>();
+		NodeListeners listeners = this.configuration.durableListeners;
+		if (listeners != null) {
+			listeners.own().get().forEach((listener) -> typeByQueue.putIfAbsent(listener.queue(), listener.jobType()));
+		}
 		for (HandlerDefinition handler : node.handlers().values()) {
 			handler.subscriptions()
 				.forEach((subscription) -> typeByQueue.putIfAbsent(subscription.queue(), handler.type()));

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -16,6 +17,8 @@ import dev.workhorse.JobStoreException;
 import dev.workhorse.Queue;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.api.DurableListener;
+import dev.workhorse.internal.event.StoredListeners;
 import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.operations.reports.StarterWiring;
@@ -309,10 +312,12 @@ public final class Workhorse {
 
 		private final LocalNode localNode;
 
+		private final AtomicReference<@Nullable StoredListeners> listenersOfAnyStore;
+
 		NodeInternals(StoreSettings settings) {
+			this.listenersOfAnyStore = settings.listenersOfAnyStore;
 			Stores stores = Workhorse.this.stores;
-			this.nodeSetups = new NodeSetups(settings.warnings, settings.listenerTypeByQueue,
-					() -> stores.current().listNodeSetups());
+			this.nodeSetups = new NodeSetups(settings.warnings, () -> stores.current().listNodeSetups());
 			this.localNode = new ConfiguredNode(settings, stores, () -> Workhorse.this.startedWorker);
 		}
 
@@ -349,6 +354,24 @@ public final class Workhorse {
 		@Override
 		public boolean joinsTransaction() {
 			return Workhorse.this.stores.current().joinsTransaction();
+		}
+
+		@Override
+		public List<DurableListener> storedListeners() {
+			if (!hasStores()) {
+				return Workhorse.this.stores.current().storedListeners();
+			}
+			// No worker may have opened a new tenant's store yet, but it will have the
+			// listeners of the others.
+			List<DurableListener> stored = declaredStores()
+				.listenersOfCurrentStore(Workhorse.this.startedWorker != null);
+			return (stored.isEmpty()) ? lastReadListeners() : stored;
+		}
+
+		@Override
+		public List<DurableListener> lastReadListeners() {
+			StoredListeners stored = this.listenersOfAnyStore.get();
+			return (stored != null) ? stored.lastRead() : List.of();
 		}
 
 		@Override

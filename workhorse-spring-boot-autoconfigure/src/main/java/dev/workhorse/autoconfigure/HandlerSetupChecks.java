@@ -1,9 +1,7 @@
 package dev.workhorse.autoconfigure;
 
-import dev.workhorse.autoconfigure.internal.handler.JobHandlerBeans;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.operations.reports.Internals;
-import dev.workhorse.internal.setup.NodeSetups;
 import dev.workhorse.internal.setup.SetupWarning;
 import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.internal.view.WorkerStatus;
@@ -24,14 +22,6 @@ final class HandlerSetupChecks {
 	HandlerSetupChecks(ConfigurableListableBeanFactory beanFactory, SetupWarnings warnings) {
 		this.beanFactory = beanFactory;
 		this.warnings = warnings;
-	}
-
-	void addListenerQueuesTo(NodeSetups setups) {
-		this.beanFactory.getBeansOfType(JobHandlerBeans.class, false, false)
-			.values()
-			.stream()
-			.flatMap((handlers) -> handlers.listeners().stream())
-			.forEach((listener) -> setups.addListenerQueue(listener.queue(), listener.jobType()));
 	}
 
 	void warnOfUnregisteredBeans(Workhorse workhorse) {

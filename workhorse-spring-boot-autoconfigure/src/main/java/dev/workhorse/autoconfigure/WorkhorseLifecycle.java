@@ -33,7 +33,6 @@ final class WorkhorseLifecycle implements SmartLifecycle, DisposableBean {
 
 	@Override
 	public void start() {
-		this.checks.addListenerQueuesTo(Internals.of(this.workhorse).nodeSetups());
 		try {
 			this.workhorse.start();
 		}

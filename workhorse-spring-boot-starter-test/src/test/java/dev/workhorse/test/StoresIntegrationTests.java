@@ -10,6 +10,7 @@ import java.util.concurrent.Callable;
 import javax.sql.DataSource;
 
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.event.DurableEventListener;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.runtime.JobStore;
@@ -28,6 +29,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -118,6 +120,15 @@ class StoresIntegrationTests {
 		assertThat(this.jobs.runDue()).isOne();
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "acme", "globex" })
+	void applicationEventGetsOneJobInItsStore(String store, @Autowired ApplicationEventPublisher events) {
+		events.publishEvent("An event without a listener needs no tenant");
+		tenant.set(store);
+		events.publishEvent(new Arrived(store));
+		assertThat(this.jobs.runDue()).isOne();
+	}
+
 	@CrashTest
 	void effectsSurviveACrashInEachStore() {
 		List<String> stores = List.of("acme", "globex");
@@ -134,6 +145,9 @@ class StoresIntegrationTests {
 
 	private void enqueueForTomorrow() {
 		this.workhorse.queue().enqueue("greet", tenant.get(), EnqueueOptions.defaults().delay(Duration.ofDays(1)));
+	}
+
+	record Arrived(String sender) {
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -164,6 +178,11 @@ class StoresIntegrationTests {
 		@JobHandler(value = "greet", event = "arrived")
 		void greet(String sender) {
 			assertThat(tenant.get()).isEqualTo(sender);
+		}
+
+		@DurableEventListener(id = "welcome")
+		void welcome(Arrived arrived) {
+			assertThat(tenant.get()).isEqualTo(arrived.sender());
 		}
 
 		@Override

@@ -1,5 +1,5 @@
 /**
- * Emits events and stores the subscriptions of handlers.
+ * Emits events, and stores the subscriptions of handlers and the durable listeners.
  */
 @NullMarked
 package dev.workhorse.internal.event;

@@ -1,7 +1,6 @@
 package dev.workhorse.internal.setup;
 
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -14,8 +13,6 @@ public final class NodeSetups {
 
 	private final SetupWarnings warnings;
 
-	private final Map<String, String> listenerTypeByQueue;
-
 	/**
 	 * Reads the settings and warnings that running nodes have stored in the database.
 	 */
@@ -23,10 +20,8 @@ public final class NodeSetups {
 
 	private volatile @Nullable String applicationVersion;
 
-	public NodeSetups(SetupWarnings warnings, Map<String, String> listenerTypeByQueue,
-			Supplier<List<NodeSetup>> storedSetups) {
+	public NodeSetups(SetupWarnings warnings, Supplier<List<NodeSetup>> storedSetups) {
 		this.warnings = warnings;
-		this.listenerTypeByQueue = listenerTypeByQueue;
 		this.storedSetups = storedSetups;
 	}
 
@@ -36,14 +31,6 @@ public final class NodeSetups {
 	 */
 	public void includeWarnings(SetupWarnings further) {
 		this.warnings.include(further);
-	}
-
-	/**
-	 * Have this node warn, from its next start, if no node works on the queue of a
-	 * durable listener.
-	 */
-	public void addListenerQueue(String queue, String type) {
-		this.listenerTypeByQueue.putIfAbsent(queue, type);
 	}
 
 	/**

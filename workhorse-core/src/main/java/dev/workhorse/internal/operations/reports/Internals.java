@@ -1,11 +1,13 @@
 package dev.workhorse.internal.operations.reports;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
+import dev.workhorse.internal.api.DurableListener;
 import dev.workhorse.internal.operations.start.JobStarts;
 import dev.workhorse.internal.setup.LocalNode;
 import dev.workhorse.internal.setup.NodeSetups;
@@ -53,6 +55,18 @@ public abstract class Internals {
 	 * Whether a call on this thread would join an open transaction on the job database.
 	 */
 	public abstract boolean joinsTransaction();
+
+	/**
+	 * Return the durable listeners that nodes have stored, for an event that this thread
+	 * publishes. They are at most a few seconds old while the database answers.
+	 */
+	public abstract List<DurableListener> storedListeners();
+
+	/**
+	 * Return stored durable listeners as they were last read, from any job store that has
+	 * some. Does not use the database.
+	 */
+	public abstract List<DurableListener> lastReadListeners();
 
 	/**
 	 * Whether the node was started, and neither it nor its worker has been stopped since.

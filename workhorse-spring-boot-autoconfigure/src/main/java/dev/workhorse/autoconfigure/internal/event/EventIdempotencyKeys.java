@@ -10,7 +10,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.Idempotency;
 import dev.workhorse.autoconfigure.internal.handler.AnnotationValues;
-import dev.workhorse.autoconfigure.internal.handler.DurableListener;
+import dev.workhorse.internal.api.DurableListener;
 import dev.workhorse.internal.api.PayloadType;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.Jobs;

@@ -42,6 +42,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
@@ -59,7 +60,7 @@ class DurableEventListenerIntegrationTests {
 	@BeforeEach
 	void forget() {
 		SEEN.clear();
-		this.jdbc.execute("truncate workhorse.job, workhorse.job_run, workhorse.job_outcome");
+		this.jdbc.execute("truncate workhorse.job, workhorse.job_run, workhorse.job_outcome, workhorse.declaration");
 	}
 
 	private static ApplicationContextRunner application(Class<?>... beans) {
@@ -120,7 +121,8 @@ class DurableEventListenerIntegrationTests {
 			context.publishEvent(new Shipped("A-1"));
 			context.publishEvent(Map.of("a", 1));
 			context.publishEvent("text");
-			context.publishEvent(new Envelope<>("text"));
+			assertThatIllegalArgumentException().isThrownBy(() -> context.publishEvent(new Envelope<>("text")))
+				.withMessageContainingAll("durableEnvelope", "ResolvableTypeProvider");
 			List<String> matched = context.getBean(Matching.class).matched;
 			assertThat(matched).containsExactlyInAnyOrder("created text order", "created number 17", "shipped A-1",
 					"progress A-1", "map {a=1}");

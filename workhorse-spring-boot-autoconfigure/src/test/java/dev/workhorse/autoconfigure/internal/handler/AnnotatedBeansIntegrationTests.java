@@ -37,6 +37,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
  * Tests for placeholders, lazy beans, and events during startup and shutdown.
@@ -90,30 +91,44 @@ class AnnotatedBeansIntegrationTests {
 	}
 
 	@Test
-	void durableListenersHearWhatEventListenersHear(CapturedOutput output) {
+	void durableListenersHearEventsFromInitToDestroyMethods() {
 		Listeners listeners = new Listeners();
 		this.application.withBean(Listeners.class, () -> listeners)
 			.withBean(Publisher.class)
 			.run((context) -> assertThat(context).hasNotFailed());
 		assertThat(this.jdbc.queryForList("select payload ->> 'text' from workhorse.job order by created_at",
 				String.class))
-			.containsExactly("instantiated", "destroyed")
-			.isEqualTo(listeners.heard);
-		assertThat(output).contains("Durable listener 'notice' missed an event");
+			.containsExactly("created", "instantiated", "destroyed")
+			.containsAll(listeners.heard);
 	}
 
 	@Test
-	void handlersOfLazyBeansAreFoundOrReported(CapturedOutput output) {
+	void handlersOfLazyBeansAreFoundOrRefused() {
 		this.application.withUserConfiguration(LazyBeans.class).run((context) -> {
 			for (String type : List.of("lazy", "prototype")) {
 				UUID job = context.getBean(Queue.class).enqueue(type, Map.of());
 				assertThat(TestJobStore.awaitFinished(context, job).state()).isEqualTo(JobState.SUCCEEDED);
 			}
 			assertThat(context.getBeanFactory().containsSingleton("withoutHandlers")).isFalse();
-			assertThat(output).doesNotContain("handlers that will not run");
-			context.getBean("indirect");
-			assertThat(output).contains("Bean 'indirect' has handlers that will not run");
+			assertThatException().isThrownBy(() -> context.getBean("indirect"))
+				.withMessageContainingAll("'indirect' has handlers that cannot run", LazyMailer.class.getName());
 		});
+	}
+
+	@Test
+	void hiddenHandlerRunsOnceItsBeanIsEager() {
+		Supplier<Mailer> factory = LazyMailer::new;
+		this.application.withBean(Mailer.class, factory).run((context) -> {
+			UUID job = context.getBean(Queue.class).enqueue("lazy", Map.of());
+			assertThat(TestJobStore.awaitFinished(context, job).state()).isEqualTo(JobState.SUCCEEDED);
+		});
+	}
+
+	@Test
+	void lazyBeanWithHiddenHandlersThatCannotBeCreatedFailsTheStart() {
+		this.application.withUserConfiguration(UncreatableBean.class)
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContainingAll("Could not create bean 'mailer'", "as the return type"));
 	}
 
 	record Notice(String text) {
@@ -166,7 +181,7 @@ class AnnotatedBeansIntegrationTests {
 
 		@Override
 		public void afterPropertiesSet() {
-			this.events.publishEvent(new Notice("too early"));
+			this.events.publishEvent(new Notice("created"));
 		}
 
 		@Override
@@ -206,6 +221,16 @@ class AnnotatedBeansIntegrationTests {
 		Mailer indirect() {
 			Supplier<Mailer> factory = LazyMailer::new;
 			return factory.get();
+		}
+
+	}
+
+	static class UncreatableBean {
+
+		@Bean
+		@Lazy
+		Mailer mailer(Notice missing) {
+			return new LazyMailer();
 		}
 
 	}

@@ -14,7 +14,6 @@ import dev.workhorse.testsupport.TestDatabase;
 import io.r2dbc.spi.ConnectionFactory;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -23,8 +22,6 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -33,12 +30,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 
 /**
- * Tests the warning for handlers without a {@code DataSource}, and follows its advice.
+ * Tests the refusal of handlers without a {@code DataSource}, and follows its advice.
  */
-@ExtendWith(OutputCaptureExtension.class)
 class IdleHandlersIntegrationTests {
 
-	private static final String WARNING = "will not run, because Workhorse found no DataSource";
+	private static final String REFUSAL = "cannot run, because Workhorse found no DataSource";
 
 	@AutoClose
 	private static final TestDatabase database = TestJobStore.migratedDatabase();
@@ -58,36 +54,38 @@ class IdleHandlersIntegrationTests {
 	}
 
 	@Test
-	void scheduleBesideR2dbcWarnsUntilADataSourceIsDeclared(CapturedOutput output) {
-		assertStarts(this.withSchedule);
+	void scheduleBesideR2dbcIsRefusedUntilADataSourceIsDeclared() {
+		assertRefused(this.withSchedule, "[reports]");
 		this.withSchedule.withBean(DataSource.class, IdleHandlersIntegrationTests::dataSource).run(this::awaitReport);
-		assertThat(output).containsOnlyOnce(WARNING).contains("[reports] " + WARNING);
 	}
 
 	@Test
-	void lateDataSourceWarnsUntilItIsOrderedBeforeWorkhorse(CapturedOutput output) {
-		assertStarts(this.withSchedule.withConfiguration(AutoConfigurations.of(LateDataSource.class)));
+	void lateDataSourceIsRefusedUntilItIsOrderedBeforeWorkhorse() {
+		assertRefused(this.withSchedule.withConfiguration(AutoConfigurations.of(LateDataSource.class)), "[reports]");
 		this.withSchedule.withConfiguration(AutoConfigurations.of(OrderedDataSource.class)).run(this::awaitReport);
-		assertThat(output).containsOnlyOnce(WARNING);
 	}
 
 	@Test
-	void lazyListenerAndWronglyDeclaredScheduleAreNamedWithoutFailingTheStart(CapturedOutput output) {
-		assertStarts(this.withR2dbc.withBean("welcome", Welcome.class)
-			.withBean("wrong", ScheduleWithoutHandler.class)
-			.withInitializer((context) -> context
-				.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor())));
-		assertThat(output).contains("[welcome, wrong] " + WARNING);
+	void lazyListenerAndWronglyDeclaredScheduleAreNamed() {
+		assertRefused(
+				this.withR2dbc.withBean("welcome", Welcome.class)
+					.withBean("wrong", ScheduleWithoutHandler.class)
+					.withInitializer((context) -> context
+						.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor())),
+				"[welcome, wrong]");
 	}
 
 	@Test
-	void applicationThatWantsNoJobsIsQuiet(CapturedOutput output) {
+	void applicationThatWantsNoJobsStarts() {
 		assertStarts(this.withR2dbc);
 		assertStarts(this.withSchedule.withPropertyValues("workhorse.enabled=false"));
 		new ApplicationContextRunner().withUserConfiguration(WorkhorseExcluded.class)
 			.withBean(Reports.class)
 			.run((context) -> assertThat(context).hasSingleBean(IdleHandlersCheck.class));
-		assertThat(output).doesNotContain(WARNING);
+	}
+
+	private static void assertRefused(ApplicationContextRunner application, String beans) {
+		application.run((context) -> assertThat(context).getFailure().hasMessageContaining(beans + " " + REFUSAL));
 	}
 
 	private static void assertStarts(ApplicationContextRunner application) {

@@ -7,6 +7,7 @@ import dev.workhorse.JobOptions;
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import dev.workhorse.event.DurableEventListener;
 import dev.workhorse.internal.api.Bounds;
+import dev.workhorse.internal.api.DurableListener;
 import dev.workhorse.internal.api.PayloadType;
 import org.jspecify.annotations.Nullable;
 
@@ -18,24 +19,21 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 
 /**
- * A {@link DurableEventListener} method.
- *
- * @param event the events that it listens for
- * @param jobType the type of its jobs
- * @param queue the queue of its jobs
- * @param polymorphic whether the event type has {@code @JsonTypeInfo}, so that the stored
- * JSON names each event's class
+ * Reads and checks {@link DurableEventListener} methods.
  */
-public record DurableListener(ResolvableType event, String jobType, String queue, boolean polymorphic) {
+final class DurableListenerMethods {
 
 	private static final String TYPE_INFO = "com.fasterxml.jackson.annotation.JsonTypeInfo";
+
+	private DurableListenerMethods() {
+	}
 
 	/**
 	 * Create the description of a {@link DurableEventListener} method, which handles
 	 * Spring application events in jobs.
 	 * @return the listener, {@code null} if the method is not a durable listener
 	 */
-	static @Nullable DurableListener of(Method method, Class<?> beanClass, JobHandlerMethod handler,
+	static @Nullable DurableListener describe(Method method, Class<?> beanClass, JobHandlerMethod handler,
 			AnnotationValues values, String typeQueue) {
 		DurableEventListener annotation = AnnotatedElementUtils.findMergedAnnotation(method,
 				DurableEventListener.class);

@@ -1,0 +1,95 @@
+package dev.workhorse.internal.event;
+
+import java.sql.Types;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+
+import dev.workhorse.internal.api.DurableListener;
+import dev.workhorse.internal.api.PrintableText;
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlStatement;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Stores the durable listeners of this node, so that any node can enqueue their jobs,
+ * even while this one is down. If nodes declare a listener differently, the node that
+ * started last wins, for as long as some node renews that declaration's lease.
+ */
+public final class ListenerDeclarations {
+
+	private static final Logger logger = LoggerFactory.getLogger(ListenerDeclarations.class);
+
+	private static final SqlStatement DECLARE_LISTENERS = SqlStatement.load(ListenerDeclarations.class,
+			"declare-listeners.sql");
+
+	private static final SqlStatement END_LISTENERS = SqlStatement.load(ListenerDeclarations.class,
+			"end-listeners.sql");
+
+	/** Keeps a late renewal from letting a lease expire. */
+	private static final Duration LEASE_MARGIN = Duration.ofMinutes(1);
+
+	private final SchemaJdbc jdbc;
+
+	private final NodeListeners node;
+
+	private final boolean runsJobs;
+
+	private final Duration lease;
+
+	/**
+	 * Create the declarations for one job store.
+	 * @param reviewInterval the longest time between two calls of {@link #renew}
+	 */
+	public ListenerDeclarations(SchemaJdbc jdbc, NodeListeners node, boolean runsJobs, Duration reviewInterval) {
+		this.jdbc = jdbc;
+		this.node = node;
+		this.runsJobs = runsJobs;
+		this.lease = reviewInterval.plus(LEASE_MARGIN);
+	}
+
+	/**
+	 * Store this node's listeners at its start. Those of other nodes are kept.
+	 */
+	public void declare() {
+		store(true);
+	}
+
+	/**
+	 * Extend the leases of this node's listeners, and store again those that are missing,
+	 * or that a node has changed which is gone by now.
+	 */
+	public void renew() {
+		store(false);
+	}
+
+	private void store(boolean starting) {
+		List<DurableListener> own = this.node.own().get();
+		if (own.isEmpty()) {
+			return;
+		}
+		this.jdbc.update(DECLARE_LISTENERS,
+				new MapSqlParameterSource("starting", starting).addValue("runs_jobs", this.runsJobs)
+					.addValue("application", this.node.application())
+					.addValue("lease_s", this.lease.toSeconds())
+					.addValue("names", SqlArrays.of("text", own, DurableListener::jobType))
+					.addValue("listeners", SqlArrays.of("text", own, ListenerJson::write)));
+	}
+
+	/**
+	 * End the listeners that no node declares any more. Their jobs stay.
+	 * @param worker the id of this node's worker
+	 */
+	public void endAbandoned(UUID worker) {
+		MapSqlParameterSource values = new MapSqlParameterSource("application", this.node.application())
+			.addValue("worker", worker, Types.OTHER);
+		this.jdbc.forEachRow(END_LISTENERS, values, (row) -> logger.info(
+				"Application events no longer get a job of type '{}', because no node has that durable listener",
+				PrintableText.of(row.getString("name"))));
+	}
+
+}

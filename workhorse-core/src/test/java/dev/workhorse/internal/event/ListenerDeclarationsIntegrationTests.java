@@ -1,0 +1,133 @@
+package dev.workhorse.internal.event;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.internal.api.DurableListener;
+import dev.workhorse.internal.release.Release;
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import org.springframework.core.ResolvableType;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for how a stored durable listener changes and ends.
+ */
+class ListenerDeclarationsIntegrationTests {
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.create();
+
+	private final SchemaJdbc jdbc = new SchemaJdbc(database.dataSource(), "workhorse");
+
+	@BeforeEach
+	void forget() {
+		database.jdbc().execute("delete from workhorse.declaration; delete from workhorse.worker");
+	}
+
+	@ParameterizedTest
+	@CsvSource(textBlock = """
+			# the worker's application, its queue and its type; when it ends the listener
+			shop,  mail,  other,   PT12M
+			other, other, receipt, PT12M
+			shop,  other, other,   P30DT2M
+			other, mail,  other,   P30DT2M
+			""")
+	void workerEndsAListenerSoonOnlyIfItHasTakenItsPlace(String application, String queue, String type, Duration end) {
+		node("shop", true, "mail").declare();
+		UUID worker = worker(Release.VERSION, queue, type);
+		database.clock().advance(end.minusMinutes(1));
+		node(application, true).endAbandoned(worker);
+		assertThat(storedQueues()).containsExactly("mail");
+		database.clock().advance(Duration.ofMinutes(2));
+		node(application, true).endAbandoned(worker);
+		assertThat(storedQueues()).isEmpty();
+	}
+
+	@Test
+	void listenerStaysWhileAnyNodeHasItAndEndsByTheApplicationOfItsWorkers() {
+		node("shop", true, "mail").declare();
+		UUID worker = worker(Release.VERSION, "mail", "other");
+		database.clock().advance(Duration.ofDays(40));
+		node("shop-web", false, "mail").renew();
+		node("shop", true).declare();
+		node("shop", true).endAbandoned(worker);
+		assertThat(storedQueues()).containsExactly("mail");
+		database.clock().advance(Duration.ofMinutes(13));
+		node("shop", true).endAbandoned(worker);
+		assertThat(storedQueues()).isEmpty();
+	}
+
+	@Test
+	void listenerStaysWhileAWorkerOfTheLastReleaseHandlesIt() {
+		node("shop", true, "mail").declare();
+		database.clock().advance(Duration.ofDays(40));
+		worker("0.12.0", "mail", "receipt");
+		UUID worker = worker(Release.VERSION, "mail", "other");
+		node("shop", true).endAbandoned(worker);
+		assertThat(storedQueues()).containsExactly("mail");
+		database.clock().advance(Duration.ofMinutes(11));
+		node("shop", true).endAbandoned(worker);
+		assertThat(storedQueues()).isEmpty();
+	}
+
+	@Test
+	void lastStartWinsUntilThatReleaseIsGone() {
+		ListenerDeclarations blue = node("shop", true, "blue");
+		ListenerDeclarations green = node("shop", true, "green");
+		blue.declare();
+		green.declare();
+		for (int i = 0; i < 3; i++) {
+			database.clock().advance(Duration.ofSeconds(90));
+			blue.renew();
+			assertThat(storedQueues()).containsExactly("green");
+			green.renew();
+		}
+		database.clock().advance(Duration.ofMinutes(3));
+		blue.renew();
+		assertThat(storedQueues()).containsExactly("blue");
+	}
+
+	@Test
+	void runningNodeStoresAMissingListenerAgain() {
+		node("shop", true, "mail").renew();
+		assertThat(storedQueues()).containsExactly("mail");
+	}
+
+	/**
+	 * A node that has the listener 'receipt' if a queue is given for it.
+	 */
+	private ListenerDeclarations node(String application, boolean runsJobs, String... queue) {
+		List<DurableListener> own = (queue.length == 0) ? List.of()
+				: List.of(new DurableListener(ResolvableType.forClass(String.class), "receipt", queue[0], false));
+		return new ListenerDeclarations(this.jdbc, new NodeListeners(application, null, () -> own), runsJobs,
+				Duration.ofMinutes(1));
+	}
+
+	private static UUID worker(String version, String queue, String type) {
+		UUID id = UUID.randomUUID();
+		database.jdbc().update("""
+				insert into workhorse.worker (id, name, version, queues, types, slots, started_at, alive_until,
+				  max_attempts, cancelled_retention_ms)
+				values (?, 'node', ?, array[?], array[?], 1, workhorse.clock(), workhorse.clock(), '{}', '{}')
+				""", id, version, queue, type);
+		return id;
+	}
+
+	private List<String> storedQueues() {
+		return new StoredListeners(new CallerTransaction(database.dataSource(), "workhorse"), null, false).current()
+			.stream()
+			.map(DurableListener::queue)
+			.toList();
+	}
+
+}
