@@ -116,6 +116,22 @@ class ApplicationIntegrationTests {
 	}
 
 	@Test
+	void applicationEventReachesTheListenerOfAnotherNode() {
+		JdbcTemplate jdbc = new JdbcTemplate(database.dataSource());
+		jdbc.update("""
+				insert into workhorse.declaration (kind, name, value, declared_by, declared_at, declared_until)
+				values ('listener', 'ship', cast(? as jsonb), 'workers', now(), now())
+				""", """
+				{"event": {"class": "%s"}, "queue": "default", "polymorphic": false}
+				""".formatted(Shipment.class.getName()));
+		Polling.await("a job").until(() -> {
+			shop.publishEvent(new Shipment("E-1"));
+			return !jdbc.queryForList("select from workhorse.job where payload ->> 'number' = 'E-1'").isEmpty();
+		});
+		Polling.await("the listener").untilAsserted(() -> assertThat(shipped()).contains("E-1"));
+	}
+
+	@Test
 	void handlerWithANullableParameterRunsWithoutAPayload() {
 		assertThat(shop.getBean(Workflows.class).await(this.queue.enqueue("greet"), String.class, Polling.TIMEOUT))
 			.isEqualTo("Hello, stranger");
