@@ -59,7 +59,7 @@ public final class Invariants {
 				) as step
 				where not exists (select from workhorse.job where job.id = step.job_id)
 				""");
-		VIOLATIONS.put("a live failure job is the current one of a job that is still a dead letter", """
+		VIOLATIONS.put("a live failure job is the current one of a job that has failed or is superseded", """
 				select job.id
 				from workhorse.job
 				join workhorse.job_run on job_run.job_id = job.id
@@ -70,7 +70,7 @@ public final class Invariants {
 				    join workhorse.job_outcome as letter using (job_id)
 				    where failure.job_id = cast(job.options ->> 'failureOf' as uuid)
 				      and failure.failure_job_id = job.id
-				      and letter.state = 'failed'
+				      and letter.state in ('failed', 'superseded')
 				  )
 				""");
 		VIOLATIONS.put("a running job has a lease, and no other has", """

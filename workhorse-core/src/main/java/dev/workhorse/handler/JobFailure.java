@@ -34,8 +34,8 @@ public interface JobFailure {
 
 	/**
 	 * The class name of the last exception. A job that failed without one has
-	 * {@code deadline-passed}, {@code prerequisite-failed}, {@code attempts-exhausted} or
-	 * {@code node-died}.
+	 * {@code deadline-passed}, {@code prerequisite-failed}, {@code attempts-exhausted},
+	 * {@code node-died} or {@code superseded}.
 	 * @return the type of the error
 	 */
 	String errorType();

@@ -19,6 +19,9 @@ public enum RecoveryObstacle implements Labeled {
 	SCHEDULE_CHANGED(
 			"its recurring job has another type or payload now; dismiss it, and run the recurring job instead"),
 
+	/** A job with another type or payload has taken its {@code whileUnfinished} key. */
+	KEY_TAKEN("other work has taken its whileUnfinished key; dismiss it, and enqueue it and its dependents again"),
+
 	/**
 	 * The job needs the result of a failed child job that an operator has dismissed
 	 * (hidden from the dead letters).

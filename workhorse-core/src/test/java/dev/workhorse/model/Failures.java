@@ -23,7 +23,8 @@ final class Failures {
 	}
 
 	static void onEnd(World world, Job job) {
-		if (!Recovery.isDead(job) || job.program != Program.COMPENSATED) {
+		boolean leavesSteps = job.superseded && !job.steps.isEmpty();
+		if (!(Recovery.isDead(job) || leavesSteps) || job.program != Program.COMPENSATED) {
 			return;
 		}
 		List<Store.Row> rows = world.newRows().stream().filter((row) -> job.id.equals(row.failureOf())).toList();

@@ -97,6 +97,9 @@ final class Job {
 	/** The job that took its key. */
 	@Nullable Job newer;
 
+	/** Whether its key has passed to a job that does not stand in for it. */
+	boolean keyTakenByOtherWork;
+
 	final List<Job> redrives = new ArrayList<>();
 
 	List<Job> prerequisites = List.of();

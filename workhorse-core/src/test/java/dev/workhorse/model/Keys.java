@@ -90,11 +90,17 @@ final class Keys {
 				.filter((earlier) -> earlier.request.mode().passesKeyOn())
 				.or(() -> Optional.ofNullable(this.released.get(request.identity()))
 					.filter((earlier) -> earlier.isLive() || Recovery.isDead(earlier)))
-				.ifPresent((earlier) -> earlier.newer = job);
+				.ifPresent((earlier) -> passKeyOn(earlier, job));
 			job.request = request;
 			bind(job);
 		}
 		return job;
+	}
+
+	private static void passKeyOn(Job earlier, Job job) {
+		earlier.keyTakenByOtherWork = earlier.request.mode() == Mode.WHILE_UNFINISHED
+				&& (earlier.program != job.program || earlier.content != job.content);
+		earlier.newer = (earlier.keyTakenByOtherWork) ? null : job;
 	}
 
 	private void makeDue(Job job, Mode mode, long time) {
@@ -169,11 +175,13 @@ final class Keys {
 			if (job.isBehind()) {
 				bind(job.after);
 				job.after.newer = null;
+				job.after.keyTakenByOtherWork = false;
 			}
 		}
 		else if (job.request != null && job.isBehind() && this.released.get(job.request.identity()) == job) {
 			release(job.after);
 			job.after.newer = null;
+			job.after.keyTakenByOtherWork = false;
 		}
 	}
 

@@ -30,7 +30,8 @@ enum Program {
 
 	List<Instruction> instructions() {
 		return switch (this) {
-			case PLAIN, ONE_ATTEMPT, BATCH, COMPENSATED -> List.of();
+			case PLAIN, ONE_ATTEMPT, BATCH -> List.of();
+			case COMPENSATED -> List.of(new DurableSteps.Checkpoint());
 			case FAILURE -> List.of(new Failures.Compensate());
 			case TRANSACTIONAL -> List.of(new DurableSteps.Effect(), new DurableSteps.Checkpoint());
 			case SLEEPER -> List.of(new DurableSteps.Checkpoint(), new DurableSteps.Sleep());

@@ -22,7 +22,7 @@ final class Recovery {
 	static void checkRecovered(World world, Job dead) {
 		Violation.require(isDead(dead), "Only dead letters are recovered", dead);
 		Violation.require(!Failures.preventsRecovery(dead), "A job and its failure job never both run again", dead);
-		Violation.require(!isUnwanted(world, dead), "Cancelled or redefined work is not recovered", dead);
+		Violation.require(!isUnwanted(world, dead), "Cancelled, displaced or redefined work is not recovered", dead);
 		Violation.require(dead.newer == null || dead.request == null || dead.request.mode() != Mode.WHILE_UNFINISHED,
 				"A dead letter is not recovered once a newer job has taken its key", dead);
 		for (Job newer : newer(world, dead)) {
@@ -42,7 +42,8 @@ final class Recovery {
 
 	private static boolean isUnwanted(World world, Job job) {
 		Job root = root(job);
-		return job.erased || job.abandoned || (job.cancelWithParent && root.isLive() && root.cancelRequested)
+		return job.erased || job.abandoned || (isDead(root) && root.keyTakenByOtherWork)
+				|| (job.cancelWithParent && root.isLive() && root.cancelRequested)
 				|| (isDead(root) && world.schedules.hasChangedSince(root));
 	}
 

@@ -34,7 +34,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 @SpringBootTest(classes = Shop.class)
 @AutoConfigureWorkhorse(strict = true)
-@Import(StepsInTransactionsIntegrationTests.Workflows.class)
+@Import({ StepsInTransactionsIntegrationTests.Workflows.class,
+		StepsInTransactionsIntegrationTests.PlainWorkflow.class })
 @Transactional
 @ExtendWith(OutputCaptureExtension.class)
 class StepsInTransactionsIntegrationTests {
@@ -82,9 +83,15 @@ class StepsInTransactionsIntegrationTests {
 	}
 
 	@Test
-	void writeThatARollbackWouldLoseWithItsEffectIsShown(CapturedOutput output) {
-		run("steps.lose");
-		assertThat(output).contains("Effect 'charge' of job type 'steps.lose' writes to [invoice]");
+	void writeThatARollbackWouldLoseWithItsEffectFailsTheJob() {
+		assertThatExceptionOfType(JobFailedException.class).isThrownBy(() -> run("steps.lose"))
+			.withStackTraceContaining("effect 'charge' in job type 'steps.lose' writes in the handler's transaction");
+	}
+
+	@Test
+	void transactionOfTheTestIsNotThatOfAHandler() {
+		run("steps.plain");
+		assertThat(this.entities.find(Invoice.class, 1L).reminders).isOne();
 	}
 
 	@Test
@@ -99,6 +106,24 @@ class StepsInTransactionsIntegrationTests {
 	private void run(String type) {
 		this.queue.enqueue(type);
 		this.jobs.advance(DAY.multipliedBy(3));
+	}
+
+	static class PlainWorkflow {
+
+		@Autowired
+		private JdbcTemplate jdbc;
+
+		@Autowired
+		private Queue queue;
+
+		@JobHandler("steps.plain")
+		void plain(JobContext job) {
+			job.effect("charge", Integer.class, () -> {
+				this.queue.enqueue("steps.child");
+				return this.jdbc.update("update invoice set reminders = 1");
+			});
+		}
+
 	}
 
 	@Transactional

@@ -1,6 +1,5 @@
 package dev.workhorse.internal.handler;
 
-import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -12,6 +11,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 import dev.workhorse.internal.sql.DriverState;
+import dev.workhorse.internal.transaction.ConnectionHandles;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.core.BaseConnection;
 import org.postgresql.core.TransactionState;
@@ -19,7 +19,6 @@ import org.postgresql.core.TransactionState;
 import org.springframework.jdbc.datasource.ConnectionHandle;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.ConnectionProxy;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Detects whether a transaction was aborted by its only statement, as when a handler
@@ -30,13 +29,6 @@ import org.springframework.util.ReflectionUtils;
  * {@code false}.
  */
 final class FirstStatement implements ConnectionHandle {
-
-	/**
-	 * The private field through which the proxy is installed. Spring has no API for
-	 * observing the use of a transaction's connection.
-	 */
-	private static final @Nullable Field CONNECTION_HANDLE_FIELD = ReflectionUtils.findField(ConnectionHolder.class,
-			"connectionHandle");
 
 	private static final Pattern STATEMENT_SEPARATOR = Pattern.compile(";\\s*\\S");
 
@@ -68,13 +60,8 @@ final class FirstStatement implements ConnectionHandle {
 	}
 
 	private void replaceHandle(@Nullable ConnectionHandle handle) {
-		if (CONNECTION_HANDLE_FIELD != null && this.originalHandle != null) {
-			// Requesting and releasing makes the holder drop its cached connection,
-			// unless that connection is in use.
-			this.holder.requested();
-			this.holder.released();
-			ReflectionUtils.makeAccessible(CONNECTION_HANDLE_FIELD);
-			ReflectionUtils.setField(CONNECTION_HANDLE_FIELD, this.holder, handle);
+		if (this.originalHandle != null) {
+			ConnectionHandles.replace(this.holder, handle);
 		}
 	}
 

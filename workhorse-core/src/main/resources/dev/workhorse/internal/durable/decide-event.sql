@@ -4,8 +4,10 @@
 -- stored in job_wait and never changes.
 -- A signal that a person entered (event.discardable) must be validated first. It is returned with unchecked = true and
 -- not stored, until the caller passes its id as :checked_id.
+-- Also records that the job's type awaits this event, unless that was recorded in the last 30 days. The clean-up then
+-- keeps such events for the jobs of this type that have not reached their wait yet.
 -- Locks: the job_run row, as may_write_step does, and the wait.
--- Indexes: job_run_pk, job_pk, job_wait_pk, event_pk, event_name_idx, event_payload_idx.
+-- Indexes: job_run_pk, job_pk, job_wait_pk, event_pk, event_name_idx, event_payload_idx, awaited_event_pk.
 with held as materialized (
   select cast(:job_id as uuid) as job_id
   where workhorse.may_write_step(:job_id, :fence)
@@ -30,6 +32,21 @@ found as materialized (
       where job.id = :job_id
     )
     and event.emitted_at <= coalesce((select known.until from known), event.emitted_at)
+),
+recorded as (
+  insert into workhorse.awaited_event (awaited_at, job_id, event, type)
+  select moment.at, job.id, :event, job.type
+  from held
+  cross join moment
+  cross join lateral (select job.id, job.type from workhorse.job where job.id = :job_id limit 1) as job
+  where not starts_with(:event, 'workhorse.signal/')
+    and (
+      select true
+      from workhorse.awaited_event as earlier
+      where earlier.event = :event and earlier.type = job.type and earlier.awaited_at > moment.at - interval '30 days'
+      order by earlier.event, earlier.type, earlier.job_id
+      limit 1
+    ) is null
 ),
 decided as (
   insert into workhorse.job_wait (

@@ -6,7 +6,7 @@
 -- - a job that reruns a dead letter (a redrive), for 14 days, so that a repeat of that request finds it;
 -- - the last job of a recurring job;
 -- - a job that a dependent or a callback still needs;
--- - a dead letter whose failure handler has not finished (see failure_state);
+-- - a dead letter or superseded job whose failure handler has not finished (see failure_state);
 -- - a job that has taken over the work of an earlier job, while that earlier job is locked. The function
 --   bridge_successors must update the earlier job first.
 -- Locks: the jobs, then those that they took over from and the children that outlive them; skips locked ones.
@@ -33,7 +33,10 @@ locked as materialized (
       as frees_key
     from workhorse.job
     where job.id = expired.id
-      and (expired.state <> 'failed' or workhorse.failure_state(job.id) is distinct from 'failure-job-open')
+      and (
+        expired.state not in ('failed', 'superseded')
+        or workhorse.failure_state(job.id) is distinct from 'failure-job-open'
+      )
       and (
         job.key_hash is null
         or job.key_scope is null
@@ -106,7 +109,9 @@ progress as (
 ),
 failure as (
   delete from workhorse.job_failure
-  where job_failure.job_id = any (array(select old.id from old where old.state = 'failed' or old.retry_fence > 0))
+  where job_failure.job_id = any (array(
+    select old.id from old where old.state in ('failed', 'superseded') or old.retry_fence > 0
+  ))
 ),
 event as (
   delete from workhorse.job_event

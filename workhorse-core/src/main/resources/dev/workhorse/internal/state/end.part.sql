@@ -1,7 +1,7 @@
 -- Ends jobs: replaces each job_run row by a job_outcome row, writes the history, and inserts to-do rows into the table
 -- follow_up, which make a node wake waiting jobs and cancel children. Every job that fails, is cancelled or is
 -- superseded (replaced by a newer job) ends here. Deleting the job_run row takes the lease from a handler that still
--- runs. A job that fails gets a job that runs its failure handler, if its type has one.
+-- runs. A job that fails, or is superseded after a step, gets a job that runs its failure handler, if it has one.
 -- Statements that record only successes include just the core of this part, store-outcome.part.sql.
 --
 -- Expects ending, with one row for each job_run row, which the statement has locked:

@@ -1,6 +1,6 @@
 -- Ends jobs by deleting their job_run rows and inserting job_outcome rows, and requests a wake-up for the job that
--- waits for each to end (next_id). For a failed job, it also creates the job that runs the failure handler. If state is
--- a constant other than failed, the planner removes the function call that creates this job.
+-- waits for each to end (next_id). For a job that has failed, or is superseded after a step, it also creates the job
+-- that runs the failure handler. If state is another constant, the planner removes the calls that create this job.
 -- This is the core of end.part.sql, which describes the input and the result. Include it directly only if every job
 -- succeeds.
 ended as (
@@ -32,6 +32,7 @@ ended as (
     given.parent_id, given.newer_id,
     case
       when given.state = 'failed' then workhorse.start_failure_job(job_run.job_id, job_run.type, given.at)
+      when given.state = 'superseded' then workhorse.fail_superseded(job_run.job_id, job_run.type, given.at)
     end as failure_job_id
 ),
 outcome as (

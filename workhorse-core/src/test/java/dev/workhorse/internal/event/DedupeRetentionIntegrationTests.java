@@ -105,7 +105,8 @@ class DedupeRetentionIntegrationTests {
 
 	private static boolean remembered(UUID event) {
 		return Boolean.TRUE.equals(database.jdbc()
-			.queryForObject("select exists (select from workhorse.event where id = ?)", Boolean.class, event));
+			.queryForObject("select exists (select from workhorse.event where id = ? and key_hash is not null)",
+					Boolean.class, event));
 	}
 
 }

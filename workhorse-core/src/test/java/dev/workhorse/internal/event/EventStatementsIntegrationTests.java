@@ -101,7 +101,8 @@ class EventStatementsIntegrationTests extends AbstractStatementTests {
 		execute("update workhorse.event set dispatched_at = ? where id = ?", at(-99), event("{}", NOW));
 		assertThat(emit().run().row()).containsExactly(null, held, live);
 		statement("event/forget-event").with("held", held).with("retention_ms", 60_000).run();
-		assertThat(this.database.count("event")).isEqualTo((live) ? 2 : 1);
+		assertThat(select("select key_hash is not null from workhorse.event where id = ?", held).value())
+			.isEqualTo(live);
 	}
 
 	@Test
@@ -112,7 +113,7 @@ class EventStatementsIntegrationTests extends AbstractStatementTests {
 	@ParameterizedTest
 	@CsvSource({ "emit-event, 7s, 7s", "emit-event, , 9s", "forget-event, 7s, 7s", "forget-event, , 9s" })
 	void waitForAKeyIsBoundedOnlyIfAsked(String statement, String maxWait, String lockTimeout) {
-		UUID held = event("{}", NOW);
+		Object held = emit().with("key_hash", "o".repeat(32)).run().value("emitted_id");
 		execute("update workhorse.event set dispatched_at = ?", at(-99));
 		Call call = (statement.equals("emit-event")) ? emit()
 				: statement("event/forget-event").with("held", held).with("retention_ms", 60_000);

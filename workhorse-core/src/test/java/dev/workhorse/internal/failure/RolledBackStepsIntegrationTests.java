@@ -114,14 +114,16 @@ class RolledBackStepsIntegrationTests extends AbstractFailureTests {
 	}
 
 	@Test
-	void warnsOfARequestThatARollbackWouldLoseWithItsEffect() {
-		handle(HandlerDefinition.of("order", String.class, (text, job) -> {
-			this.node.queue().enqueue("work", "outside");
-			job.effect("charge", String.class, () -> "charged");
-			return job.effect("send", String.class, () -> this.node.queue().enqueue("work", "inside").toString());
-		}).inTransaction());
-		enqueueAndRun("order");
-		assertThat(this.logs.containing("enqueues or emits")).singleElement().asString().contains("Effect 'send'");
+	void workOfAnEffectMayRecordTheCompensation() {
+		handle("order", (text, job) -> chargeAndShip(job));
+		TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(database.dataSource()));
+		handle(HandlerDefinition.of("order", String.class,
+				(text, job) -> transaction.execute((status) -> job.effect("refund", String.class, () -> {
+					job.failure().compensated();
+					return "refunded";
+				})))
+			.asFailureHandler());
+		assertThat(job(failureJob(enqueueAndRun("order"))).result()).contains("refunded");
 	}
 
 	private String chargeAndShip(JobContext job) {

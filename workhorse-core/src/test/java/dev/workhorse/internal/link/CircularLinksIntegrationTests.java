@@ -39,8 +39,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * A link follows a dead letter to the next job of its key. That job must never wait for
- * the dead letter's dependents while they wait for it.
+ * A link follows a dead letter to the next equal job of its key. That job must never wait
+ * for the dead letter's dependents while they wait for it.
  */
 class CircularLinksIntegrationTests {
 
@@ -51,7 +51,7 @@ class CircularLinksIntegrationTests {
 
 	private final String type = database.unique("export");
 
-	private final Set<Object> failing = new HashSet<>(Set.of("dead"));
+	private final Set<Object> failing = new HashSet<>();
 
 	private final List<Object> succeeded = new ArrayList<>();
 
@@ -102,6 +102,13 @@ class CircularLinksIntegrationTests {
 		enqueue("next", key("b").after(cleanUpAfter(this.dead)));
 		Nodes.runDue(this.node);
 		assertThat(this.succeeded).containsExactly("clean-up", "next");
+	}
+
+	@Test
+	void otherWorkMayWaitForTheDependentsOfTheDeadLetterOfItsKey() {
+		enqueue("other", key("a").after(cleanUpAfter(this.dead)));
+		Nodes.runDue(this.node);
+		assertThat(this.succeeded).containsExactly("clean-up", "other");
 	}
 
 	@Test
@@ -215,8 +222,10 @@ class CircularLinksIntegrationTests {
 	}
 
 	private UUID deadLetter(String key) {
-		UUID id = enqueue("dead", key(key));
+		this.failing.add("next");
+		UUID id = enqueue("next", key(key));
 		Nodes.runDue(this.node);
+		this.failing.remove("next");
 		return id;
 	}
 

@@ -14,12 +14,14 @@ import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.test.CrashTest;
+import dev.workhorse.workflow.JobNotSucceededException;
 import dev.workhorse.workflow.Workflows;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Runs the examples and the mistakes of {@code docs/learning/while-unfinished.md}.
@@ -43,11 +45,12 @@ class SharedJobExamplesIntegrationTests extends LearningExamples {
 	}
 
 	@Test
-	void keyWithoutTheMonthLetsAprilStandInForMarch(@Autowired Workflows workflows) {
+	void aprilDoesNotStandInForMarchUnderAKeyWithoutTheMonth(@Autowired Workflows workflows) {
 		UUID march = exportBothAndDeleteMarch((month) -> this.queue.enqueue("month.export",
 				new MonthlyExports.Export(7, month), EnqueueOptions.whileUnfinished("export:7")));
-		assertThat(this.outside.calls()).containsExactly("export 2030-04", "delete 2030-03");
-		assertThat(workflows.await(march, String.class, Duration.ofSeconds(1))).isEqualTo("export 2030-04");
+		assertThat(this.outside.calls()).containsExactly("export 2030-04");
+		assertThatExceptionOfType(JobNotSucceededException.class)
+			.isThrownBy(() -> workflows.await(march, String.class, Duration.ofSeconds(1)));
 	}
 
 	@Test

@@ -3,7 +3,7 @@
 -- handlers, and redrives. For each kind of relative, one lookup first checks whether any of the jobs can have that
 -- kind. So a batch of jobs without relatives costs no lookup per job.
 -- Locks nothing. Indexes: job_pk, job_child_uq, job_redrive_request_uq, event_emitter_idx, job_link_pk, job_failure_pk,
--- job_event_pk, job_origin_pk, job_origin_heir_idx.
+-- job_event_pk, job_origin_pk, job_origin_heir_idx, event_pk.
 -- This is a stored function because removals and expiring keys share it. It relies on the caller's planner settings.
 create function workhorse.with_relatives(jobs uuid[]) returns uuid[]
 language plpgsql stable strict
@@ -30,12 +30,21 @@ begin
       where redrive_request is not null
       order by redrive_request
       limit 1
-    ) as redrives
+    ) as redrives,
+    -- The id of an event's job begins with the first half of the event's id.
+    (
+      select true
+      from workhorse.event
+      where id between cast(left(cast(low as text), 19) || '0000-000000000000' as uuid)
+        and cast(left(cast(high as text), 19) || 'ffff-ffffffffffff' as uuid)
+      order by id
+      limit 1
+    ) as causes
   into some_have;
   -- Merely setting up the query below would cost a request as much as these checks.
   if (
     some_have.children or some_have.events or some_have.links or some_have.failures or some_have.heirs
-    or some_have.origins or some_have.redrives
+    or some_have.origins or some_have.redrives or some_have.causes
   ) is not true then
     return '{}';
   end if;
@@ -52,6 +61,7 @@ begin
         then (select true from workhorse.job_origin where origin_id = given.id order by marks limit 1)
       end
       or case when some_have.origins then (select true from workhorse.job_origin where heir_id = given.id limit 1) end
+      or case when some_have.causes then workhorse.lasting_event(given.id) is not null end
       or case when some_have.redrives
         then (select redrive_of is not null from workhorse.job where id = given.id)
           or (select true from workhorse.job_event where job_id = given.id and kind = 'redriven' limit 1)

@@ -4,9 +4,11 @@
 --   permanently) is unfinished, has undone steps, or otherwise rules out another run;
 -- - parent-cancelled: the job should have been cancelled together with an ancestor (see is_abandoned);
 -- - schedule-changed: the job's recurring job now has another type or payload;
+-- - key-taken: a job with another type or payload has taken its whileUnfinished key. That job does not stand in for
+--   it, but may be running, or have run newer content;
 -- - possibly-outdated, only if in_bulk says that many jobs are recovered at once: a job with newer content may have
 --   run, because the recurring job was removed, or because an earlier release of Workhorse dropped the job's key.
--- For a child job, the last two are checked on its topmost ancestor, and only if that ancestor has failed.
+-- For a child job, the last three are checked on its topmost ancestor, and only if that ancestor has failed.
 -- Locks nothing. Indexes: job_pk, job_outcome_pk, job_event_pk, recurring_job_pk.
 -- This is a stored function because single and bulk recovery must refuse the same jobs.
 create function workhorse.recovery_obstacle(of_job uuid, in_bulk boolean) returns text
@@ -31,6 +33,9 @@ begin
   return (
     select case
       when schedule.type <> job.type or schedule.payload <> job.payload then 'schedule-changed'
+      when job.key_mode in ('while-unfinished', 'released-while-unfinished')
+        and job.key_hash is null and job.newer_id is null
+      then 'key-taken'
       when not in_bulk then null
       when job.occurrence is not null and schedule.name is null then 'possibly-outdated'
       when job.key_mode is null or job.key_hash is not null then null
