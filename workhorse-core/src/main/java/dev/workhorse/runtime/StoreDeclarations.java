@@ -45,9 +45,9 @@ final class StoreDeclarations {
 		this.subscriptions.declare(handlers);
 	}
 
-	void declareAndReadListeners() {
+	void declareAndReadListeners(Collection<String> handledTypes) {
 		if (this.listeners != null) {
-			this.listeners.start();
+			this.listeners.start(handledTypes);
 		}
 	}
 

@@ -1,6 +1,7 @@
 package dev.workhorse.runtime;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
@@ -45,8 +46,9 @@ final class StoreListeners {
 		this.ofAnyStore = configuration.listenersOfAnyStore;
 	}
 
-	void start() {
+	void start(Collection<String> handledTypes) {
 		try {
+			this.declarations.refuseRenamed(handledTypes);
 			this.declarations.declare();
 			read();
 		}

@@ -2,9 +2,11 @@ package dev.workhorse.internal.event;
 
 import java.sql.Types;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 
+import dev.workhorse.JobStoreException;
 import dev.workhorse.internal.api.DurableListener;
 import dev.workhorse.internal.api.PrintableText;
 import dev.workhorse.internal.sql.SchemaJdbc;
@@ -30,6 +32,9 @@ public final class ListenerDeclarations {
 	private static final SqlStatement END_LISTENERS = SqlStatement.load(ListenerDeclarations.class,
 			"end-listeners.sql");
 
+	private static final SqlStatement FIND_RENAMED_LISTENER = SqlStatement.load(ListenerDeclarations.class,
+			"find-renamed-listener.sql");
+
 	/** Keeps a late renewal from letting a lease expire. */
 	private static final Duration LEASE_MARGIN = Duration.ofMinutes(1);
 
@@ -53,6 +58,29 @@ public final class ListenerDeclarations {
 	}
 
 	/**
+	 * Refuse to start if a listener seems renamed while workers still run the old one,
+	 * because each event would then get a job of both.
+	 * @param types the job types that this node has a handler or listener for
+	 */
+	public void refuseRenamed(Collection<String> types) {
+		List<DurableListener> own = this.node.own().get();
+		if (own.isEmpty()) {
+			return;
+		}
+		this.jdbc.forEachRow(FIND_RENAMED_LISTENER,
+				valuesOf(own).addValue("types", SqlArrays.of("text", types, (type) -> type)), (row) -> {
+					String old = PrintableText.of(row.getString("old_name"));
+					throw new JobStoreException(
+							("The durable listener '%s' is new, and this node lacks '%s', which running workers "
+									+ "have for the same event. After a rename, each event would be handled twice, so set id = \"%s\". "
+									+ "If you mean two listeners, keep the old method as @JobHandler(\"%s\") for one release, or give "
+									+ "the nodes of each a profile of their own")
+								.formatted(PrintableText.of(row.getString("new_name")), old, old, old),
+							null);
+				});
+	}
+
+	/**
 	 * Store this node's listeners at its start. Those of other nodes are kept.
 	 */
 	public void declare() {
@@ -73,11 +101,15 @@ public final class ListenerDeclarations {
 			return;
 		}
 		this.jdbc.update(DECLARE_LISTENERS,
-				new MapSqlParameterSource("starting", starting).addValue("runs_jobs", this.runsJobs)
-					.addValue("application", this.node.application())
-					.addValue("lease_s", this.lease.toSeconds())
-					.addValue("names", SqlArrays.of("text", own, DurableListener::jobType))
-					.addValue("listeners", SqlArrays.of("text", own, ListenerJson::write)));
+				valuesOf(own).addValue("starting", starting)
+					.addValue("runs_jobs", this.runsJobs)
+					.addValue("lease_s", this.lease.toSeconds()));
+	}
+
+	private MapSqlParameterSource valuesOf(List<DurableListener> own) {
+		return new MapSqlParameterSource("application", this.node.application())
+			.addValue("names", SqlArrays.of("text", own, DurableListener::jobType))
+			.addValue("listeners", SqlArrays.of("text", own, ListenerJson::write));
 	}
 
 	/**

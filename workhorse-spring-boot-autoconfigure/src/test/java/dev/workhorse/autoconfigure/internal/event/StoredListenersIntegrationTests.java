@@ -19,6 +19,8 @@ import dev.workhorse.docs.TenantStores;
 import dev.workhorse.event.DurableEventListener;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.WorkerNode;
 import dev.workhorse.runtime.Timers;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
@@ -225,6 +227,38 @@ class StoredListenersIntegrationTests {
 	}
 
 	@Test
+	void renamedListenerDoesNotStartBesideTheOldOneUntilItFollowsACure() {
+		ApplicationContextRunner renamed = this.web.withBean(RenamedReceipts.class).withPropertyValues("id=renamed");
+		this.worker.run((old) -> {
+			awaitWorker(old);
+			renamed.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContainingAll("'renamed' is new", "set id = \"receipt\"", "@JobHandler(\"receipt\")"));
+			renamed.withPropertyValues("id=receipt").run((context) -> context.publishEvent(new Paid("A-1", "acme")));
+			assertThat(types()).containsExactly("receipt");
+			startAndStop(renamed.withBean(LastReceipts.class));
+			startAndStop(renamed.withPropertyValues("id=other", "spring.profiles.active=other"));
+			// A listener that is already stored is no rename.
+			startAndStop(renamed);
+		});
+	}
+
+	@Test
+	void listenerMayBeRenamedOnceTheOldWorkersHaveStopped() {
+		this.worker.run(StoredListenersIntegrationTests::awaitWorker);
+		startAndStop(this.web.withBean(RenamedReceipts.class).withPropertyValues("id=renamed"));
+	}
+
+	private static void awaitWorker(ApplicationContext context) {
+		Polling.await("the worker")
+			.until(() -> Internals.of(context.getBean(Workhorse.class))
+				.jobs()
+				.workers()
+				.stream()
+				.anyMatch(WorkerNode::alive));
+	}
+
+	@Test
 	void eventGoesToItsStoreEvenIfNoWorkerHasOpenedThatYet() {
 		try (TestDatabase globex = TestJobStore.migratedDatabase()) {
 			startAndStop(this.worker.withBean(TenantStores.class,
@@ -315,6 +349,14 @@ class StoredListenersIntegrationTests {
 		@JobHandler("receipt")
 		void send(Paid paid) {
 			this.sent.add(paid.order());
+		}
+
+	}
+
+	static class RenamedReceipts {
+
+		@DurableEventListener(id = "${id}", queue = "mail")
+		void mail(Paid paid) {
 		}
 
 	}
