@@ -22,14 +22,16 @@ import org.jspecify.annotations.Nullable;
  * or one created to run it again (a redrive)
  * @param obstacle why it cannot be run again, such as {@code erased}, if there is a
  * reason; from the SQL function {@code recovery_obstacle}
+ * @param keyHash the hash of the key that it holds, if any
  */
 record Original(UUID id, Inheritance inheritance, boolean concurrencyKeyWasOption, boolean failed, boolean dismissed,
-		@Nullable UUID successor, @Nullable String obstacle) {
+		@Nullable UUID successor, @Nullable String obstacle, byte @Nullable [] keyHash) {
 
 	static Original read(ResultSet row, int index) throws SQLException {
 		return new Original(row.getObject("id", UUID.class), Inheritance.read(row),
 				RunOptions.parse(row.getString("options")).isGiven(JobField.CONCURRENCY_KEY), row.getBoolean("failed"),
-				row.getBoolean("dismissed"), row.getObject("successor_id", UUID.class), row.getString("obstacle"));
+				row.getBoolean("dismissed"), row.getObject("successor_id", UUID.class), row.getString("obstacle"),
+				row.getBytes("key_hash"));
 	}
 
 	/**

@@ -64,10 +64,11 @@ final class Originals {
 	 * Give a new copy the values of its original that an enqueue request cannot set.
 	 * @param formerKeyOwner the job whose key was released for the copy
 	 */
-	void passOn(Session session, StartRequest request, UUID copy, @Nullable UUID formerKeyOwner) {
+	void passOn(Session session, StartRequest request, Original original, UUID copy, @Nullable UUID formerKeyOwner) {
 		session.jdbc()
 			.update(COMPLETE_COPY,
-					new MapSqlParameterSource("copy", copy).addValue("original", request.original())
+					new MapSqlParameterSource("copy", copy).addValue("original", original.id())
+						.addValue("original_key", original.keyHash(), Types.BINARY)
 						.addValue("keep_options", request.options().keepOptions())
 						.addValue("former_owner", formerKeyOwner, Types.OTHER));
 	}

@@ -3,7 +3,8 @@
 -- - with :keep_options, the attempts and retry policy, even if they were only the defaults of another node;
 -- - the fingerprint of the request that the copy stands for, so that a repeat of that request is a replay. A request
 --   that equals the copy is a replay too, because requests with other fingerprints are compared field by field.
--- :former_owner is the job whose key was released for the copy, if any.
+-- :former_owner is the job whose key was released for the copy, if any. :original_key is the hash of the key that
+-- the original had before the copy was made.
 -- Locks: the copy, which this transaction has just inserted. The caller has locked the original.
 -- Indexes: job_pk, job_outcome_pk.
 update workhorse.job
@@ -19,7 +20,8 @@ set trace_context = original.trace_context,
       -- With a key that was free, an edited copy is other work, unless it corrects the dead letter of that key.
       case
         when job.payload = original.payload or (
-          original.newer_id = job.id and (select state = 'failed' from workhorse.job_outcome where job_id = original.id)
+          job.key_mode = 'while-unfinished' and job.key_hash = cast(:original_key as bytea)
+          and (select state = 'failed' from workhorse.job_outcome where job_id = original.id)
         )
         then original.key_fingerprint
       end,

@@ -2,7 +2,7 @@
 -- Locks: none.
 -- Indexes: job_pk, job_outcome_pk, job_event_pk, job_failure_pk.
 select
-  job.id, job.queue, job.concurrency_key, job.tags, job.trace_context, job.priority, job.options,
+  job.id, job.queue, job.concurrency_key, job.tags, job.trace_context, job.priority, job.options, job.key_hash,
   outcome.state = 'failed' as failed, outcome.dismissed,
   case when outcome.state = 'failed' then workhorse.stand_in(workhorse.successor(job.id)) end as successor_id,
   case when outcome.state = 'failed' then workhorse.recovery_obstacle(job.id, false) end as obstacle
