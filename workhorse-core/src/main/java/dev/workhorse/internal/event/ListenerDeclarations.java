@@ -74,7 +74,7 @@ public final class ListenerDeclarations {
 							("The durable listener '%s' is new, and this node lacks '%s', which running workers "
 									+ "have for the same event. After a rename, each event would be handled twice, so set id = \"%s\". "
 									+ "If you mean two listeners, keep the old method as @JobHandler(\"%s\") for one release, or give "
-									+ "the nodes of each a profile of their own")
+									+ "the nodes of each a queue or a profile of their own")
 								.formatted(PrintableText.of(row.getString("new_name")), old, old, old),
 							null);
 				});

@@ -60,14 +60,25 @@ final class ListenerJson {
 	}
 
 	/**
-	 * Read a stored listener.
-	 * @return empty if this node lacks the event's classes, and so cannot publish it
+	 * Read a stored listener. If this node lacks the classes of its event, it may still
+	 * publish that event under a former name.
+	 * @return empty if this node lacks those classes, too, and so cannot publish the
+	 * event
 	 */
 	static Optional<DurableListener> read(String jobType, String text, @Nullable ClassLoader classLoader) {
 		JsonNode json = JsonText.read(text);
+		List<JsonNode> events = new ArrayList<>(List.of(json.path("event")));
+		json.path("formerEvents").forEach(events::add);
+		return events.stream()
+			.flatMap((event) -> findType(event, classLoader).stream())
+			.findFirst()
+			.map((event) -> new DurableListener(event, jobType, json.path("queue").asText(),
+					json.path("polymorphic").asBoolean()));
+	}
+
+	private static Optional<ResolvableType> findType(JsonNode json, @Nullable ClassLoader classLoader) {
 		try {
-			return Optional.of(new DurableListener(readType(json.path("event"), classLoader), jobType,
-					json.path("queue").asText(), json.path("polymorphic").asBoolean()));
+			return Optional.of(readType(json, classLoader));
 		}
 		catch (ClassNotFoundException | LinkageError ex) {
 			return Optional.empty();

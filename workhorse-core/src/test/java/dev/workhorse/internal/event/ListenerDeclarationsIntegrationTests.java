@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.JobStoreException;
 import dev.workhorse.internal.api.DurableListener;
 import dev.workhorse.internal.release.Release;
 import dev.workhorse.internal.sql.SchemaJdbc;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.core.ResolvableType;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for how a stored durable listener changes and ends.
@@ -103,12 +105,43 @@ class ListenerDeclarationsIntegrationTests {
 		assertThat(storedQueues()).containsExactly("mail");
 	}
 
+	@Test
+	void nodeThatHasOnlyAFormerClassOfTheEventStillEnqueues() {
+		node("shop", true, "mail").declare();
+		for (Class<?> event : List.of(Paid.class, OrderPaid.class)) {
+			node("shop", true, List.of(listener(event, "receipt", "mail"))).declare();
+			database.clock().advance(Duration.ofSeconds(90));
+			node("shop", true, "mail").renew();
+			assertThat(storedEvents(getClass().getClassLoader())).containsExactly(event);
+			assertThat(storedEvents(ClassLoader.getPlatformClassLoader())).containsExactly(String.class);
+		}
+	}
+
+	@Test
+	void newListenerOnAQueueOfItsOwnIsNoRename() {
+		node("shop", true, "mail").declare();
+		worker(Release.VERSION, "mail", "receipt");
+		database.jdbc().update("update workhorse.worker set alive_until = alive_until + interval '1 hour'");
+		node("shop", true, List.of(listener(String.class, "sync", "crm"))).refuseRenamed(List.of("sync"));
+		assertThatExceptionOfType(JobStoreException.class)
+			.isThrownBy(() -> node("shop", true, List.of(listener(String.class, "sync", "mail")))
+				.refuseRenamed(List.of("sync")))
+			.withMessageContaining("a queue or a profile");
+	}
+
 	/**
 	 * A node that has the listener 'receipt' if a queue is given for it.
 	 */
 	private ListenerDeclarations node(String application, boolean runsJobs, String... queue) {
-		List<DurableListener> own = (queue.length == 0) ? List.of()
-				: List.of(new DurableListener(ResolvableType.forClass(String.class), "receipt", queue[0], false));
+		return node(application, runsJobs,
+				(queue.length == 0) ? List.of() : List.of(listener(String.class, "receipt", queue[0])));
+	}
+
+	private static DurableListener listener(Class<?> event, String id, String queue) {
+		return new DurableListener(ResolvableType.forClass(event), id, queue, false);
+	}
+
+	private ListenerDeclarations node(String application, boolean runsJobs, List<DurableListener> own) {
 		return new ListenerDeclarations(this.jdbc, new NodeListeners(application, null, () -> own), runsJobs,
 				Duration.ofMinutes(1));
 	}
@@ -124,10 +157,21 @@ class ListenerDeclarationsIntegrationTests {
 	}
 
 	private List<String> storedQueues() {
-		return new StoredListeners(new CallerTransaction(database.dataSource(), "workhorse"), null, false).current()
-			.stream()
-			.map(DurableListener::queue)
-			.toList();
+		return stored(null).stream().map(DurableListener::queue).toList();
+	}
+
+	private List<Class<?>> storedEvents(ClassLoader classes) {
+		return stored(classes).stream().<Class<?>>map((listener) -> listener.event().toClass()).toList();
+	}
+
+	private List<DurableListener> stored(ClassLoader classes) {
+		return new StoredListeners(new CallerTransaction(database.dataSource(), "workhorse"), classes, false).current();
+	}
+
+	record Paid() {
+	}
+
+	record OrderPaid() {
 	}
 
 }
