@@ -17,6 +17,7 @@ import dev.workhorse.event.DurableEventListener;
 import dev.workhorse.handler.Handler;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobFailureHandler;
+import dev.workhorse.handler.JobHandler;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.support.AopUtils;
@@ -42,6 +43,8 @@ final class JobHandlerMethod implements Handler<Object> {
 
 	private final TransactionAttributes transactionAttributes;
 
+	private final boolean runsInJobTransaction;
+
 	/**
 	 * Caches the method to invoke for each runtime class of the bean. For a proxy, this
 	 * differs from the declared method.
@@ -53,6 +56,8 @@ final class JobHandlerMethod implements Handler<Object> {
 		this.beanName = beanName;
 		this.method = method;
 		this.transactionAttributes = new TransactionAttributes(method, beanClass, toString());
+		JobHandler annotation = AnnotatedElementUtils.findMergedAnnotation(method, JobHandler.class);
+		this.runsInJobTransaction = annotation != null && annotation.transactional();
 		this.signature = JobHandlerSignature.of(method, beanClass, toString());
 		if (BatchHandlerMethod.itemType(this.signature.payloadType()) != null) {
 			BatchHandlerMethod.checkSignature(method, this.signature, toString());
@@ -73,6 +78,13 @@ final class JobHandlerMethod implements Handler<Object> {
 
 	TransactionAttributes transactionAttributes() {
 		return this.transactionAttributes;
+	}
+
+	/**
+	 * Whether the handler has {@code transactional = true}.
+	 */
+	boolean runsInJobTransaction() {
+		return this.runsInJobTransaction;
 	}
 
 	boolean takesBatch() {
@@ -144,7 +156,7 @@ final class JobHandlerMethod implements Handler<Object> {
 		}
 	}
 
-	private static Exception unwrap(Throwable thrown) {
+	static Exception unwrap(Throwable thrown) {
 		Throwable cause = (thrown instanceof UndeclaredThrowableException && thrown.getCause() != null)
 				? thrown.getCause() : thrown;
 		if (cause instanceof Error error) {

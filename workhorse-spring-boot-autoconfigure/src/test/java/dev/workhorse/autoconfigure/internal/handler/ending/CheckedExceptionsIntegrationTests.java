@@ -366,6 +366,19 @@ class CheckedExceptionsIntegrationTests {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "attribute.retried", "attribute.fallback" })
+	void neitherRetryNorFallbackCommitsAFailedCallInTheJobsTransaction(String type) {
+		List<Integer> attempts = new CopyOnWriteArrayList<>();
+		assertThat(run(type, (job) -> {
+			attempts.add(job.attempt());
+			debit();
+			transfer();
+		})).isEqualTo(JobState.SUCCEEDED);
+		assertThat(attempts).containsExactly(1, 2, 3);
+		assertThat(debits()).isOne();
+	}
+
 	private void cancel(JobContext job) {
 		asOperator(() -> this.node.jobs().cancel(job.jobId(), AUDIT));
 		// asking the job would count as having seen the cancellation
@@ -556,6 +569,17 @@ class CheckedExceptionsIntegrationTests {
 		@JobHandler("undeclared.retried")
 		void handleWithRetries(String name, JobContext job) {
 			handle(name, job);
+		}
+
+		@Retryable(delay = 1)
+		@JobHandler(value = "attribute.retried", transactional = true)
+		void handleWithRetriesInJobTransaction(String name, JobContext job) {
+			handle(name, job);
+		}
+
+		@JobHandler(value = "attribute.fallback", transactional = true)
+		String handleWithFallbackInJobTransaction(String name, JobContext job) {
+			return handleWithFallback(name, job);
 		}
 
 		@Transactional(noRollbackFor = Exception.class)
