@@ -119,12 +119,12 @@ class ApplicationPlansIntegrationTests {
 		this.jdbc.execute("analyze");
 		warmUp();
 		makeOrdinaryCalls();
-		// Only manual nodes read pg_stat_xact_user_tables. The function cancelled_until
+		// Only manual nodes count the written rows here. The function cancelled_until
 		// is cheap to plan.
 		assertThat(this.jdbc.queryForList("""
 				select plans || ' plans: ' || left(query, 300)
 				from pg_stat_statements
-				where plans > 0 and query !~ 'pg_stat_xact_user_tables|worker.cancelled_retention_ms'""", String.class))
+				where plans > 0 and query !~ 'pg_stat_get_xact_tuples|worker.cancelled_retention_ms'""", String.class))
 			.isEmpty();
 		assertThat(GENERIC).allSatisfy((name, piece) -> assertThat(blocksOfEachCall(piece)).as(name).isPositive());
 	}

@@ -2,11 +2,14 @@ package dev.workhorse.internal.sql;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,12 +49,19 @@ class ShowSqlScriptTests {
 	}
 
 	@Test
-	void ambiguousNameListsNamesThatWork() throws Exception {
-		Result result = run("next_rank");
+	void ambiguousNameListsNamesThatWork(@TempDir Path tree) throws Exception {
+		Path script = Files.copy(SCRIPT, Files.createDirectory(tree.resolve(".ci")).resolve("show-sql"),
+				StandardCopyOption.COPY_ATTRIBUTES);
+		for (String directory : List.of("internal", "db/functions")) {
+			Path sources = tree.resolve("workhorse-core/src/main/resources/dev/workhorse").resolve(directory);
+			Files.writeString(Files.createDirectories(sources).resolve("next_rank.sql"), "-- " + directory + "\n");
+		}
+		Result result = run(script, "next_rank");
 		assertThat(result.exitCode()).isOne();
 		assertThat(result.firstLine()).isEqualTo("Several files are named 'next_rank'. Give one of these instead:");
-		assertThat(result.output().lines().skip(1)).hasSizeGreaterThan(1)
-			.allSatisfy((name) -> assertThat(run(name).output()).contains("create function workhorse.next_rank("));
+		assertThat(result.output().lines().skip(1)).hasSize(2)
+			.allSatisfy(
+					(name) -> assertThat(run(script, name).firstLine()).isEqualTo("-- " + Path.of(name).getParent()));
 	}
 
 	@Test
@@ -62,7 +72,11 @@ class ShowSqlScriptTests {
 	}
 
 	private static Result run(String... arguments) throws IOException, InterruptedException {
-		List<String> command = new ArrayList<>(List.of(SCRIPT.toString()));
+		return run(SCRIPT, arguments);
+	}
+
+	private static Result run(Path file, String... arguments) throws IOException, InterruptedException {
+		List<String> command = new ArrayList<>(List.of(file.toString()));
 		command.addAll(List.of(arguments));
 		Process script = new ProcessBuilder(command).redirectErrorStream(true).start();
 		String output = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

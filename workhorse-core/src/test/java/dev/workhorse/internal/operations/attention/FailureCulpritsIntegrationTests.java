@@ -77,15 +77,18 @@ class FailureCulpritsIntegrationTests extends AbstractFleetTests {
 	@Test
 	void issueIsReportedIfItsCulpritCannotBeRead() {
 		this.fleet.stop(failOnB("globex", "globex", "globex", "globex", "globex"));
-		this.database.jdbc().execute("alter function workhorse.older_worker rename to missing");
+		// Of the issues' queries, only that for culprits calls concat with three texts.
+		this.database.jdbc().execute("""
+				create function public.concat(text, text, text) returns text language plpgsql
+				as $$ begin raise 'no culprit today'; end $$""");
 		try {
 			assertThat(culprits()).containsExactly("nobody");
 			assertThatExceptionOfType(DataAccessException.class).as("in a transaction, which the failure has aborted")
 				.isThrownBy(() -> this.database.transaction().execute((status) -> this.fleet.issues()))
-				.withStackTraceContaining("older_worker");
+				.withStackTraceContaining("no culprit today");
 		}
 		finally {
-			this.database.jdbc().execute("alter function workhorse.missing rename to older_worker");
+			this.database.jdbc().execute("drop function public.concat");
 		}
 	}
 

@@ -98,6 +98,8 @@ class DueBacklogIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(ints = { -600, -300 })
 	void backlogsTakeTurnsWithEachOtherAndWithTheRest(int secondDue) {
+		// Jobs with one due time go by their place in the table, so leave no gaps in it.
+		this.database.jdbc().execute("vacuum full workhorse.job_run");
 		schedule(5_000, "flood", "-600");
 		schedule(2_500, "second", String.valueOf(secondDue));
 		schedule(1, "other", "-1");
