@@ -11,7 +11,8 @@ public class ReadOnlyTransactionException extends WorkhorseException {
 	 */
 	public ReadOnlyTransactionException(String operation) {
 		super(("Cannot %s inside a read-only transaction; call it from a read-write transaction, "
-				+ "for example a method with @Transactional(propagation = REQUIRES_NEW)")
+				+ "for example a method with @Transactional(propagation = REQUIRES_NEW) "
+				+ "that names a transaction manager of the job database")
 			.formatted(operation));
 	}
 

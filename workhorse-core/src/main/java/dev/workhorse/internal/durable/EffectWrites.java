@@ -6,10 +6,12 @@ import java.util.Objects;
 
 import dev.workhorse.internal.sql.DriverState;
 import dev.workhorse.internal.transaction.ConnectionHandles;
+import dev.workhorse.internal.transaction.WritableConnection;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.core.TransactionState;
 
 import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.datasource.ConnectionHandle;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -24,6 +26,8 @@ final class EffectWrites implements ConnectionHandle {
 	private final ConnectionHolder holder;
 
 	private final ConnectionHandle originalHandle;
+
+	private final ConnectionCallback<Boolean> isOnJobDatabase;
 
 	/**
 	 * Whether a resource such as an entity manager may flush the handler's earlier
@@ -41,14 +45,15 @@ final class EffectWrites implements ConnectionHandle {
 	/**
 	 * Start to watch a connection that is not in use.
 	 */
-	EffectWrites(ConnectionHolder holder) {
-		this.holder = holder;
-		this.originalHandle = Objects.requireNonNull(holder.getConnectionHandle());
+	EffectWrites(WritableConnection watched) {
+		this.holder = watched.holder();
+		this.isOnJobDatabase = watched.isOnJobDatabase();
+		this.originalHandle = Objects.requireNonNull(this.holder.getConnectionHandle());
 		this.othersMayFlush = !TransactionSynchronizationManager.getResourceMap()
 			.values()
 			.stream()
 			.allMatch(ConnectionHolder.class::isInstance);
-		ConnectionHandles.replace(holder, this);
+		ConnectionHandles.replace(this.holder, this);
 	}
 
 	void stopWatching() {
@@ -89,11 +94,12 @@ final class EffectWrites implements ConnectionHandle {
 		}
 	}
 
-	// Returns null for a transaction that can no longer commit.
-	private static @Nullable WrittenRows count(Connection connection) {
+	// Returns null for a transaction that can no longer commit, or is on another
+	// database.
+	private @Nullable WrittenRows count(Connection connection) {
 		try {
-			return (connection.isClosed() || DriverState.hasTransactionState(connection, TransactionState.FAILED))
-					? null : WrittenRows.count(connection);
+			return (connection.isClosed() || DriverState.hasTransactionState(connection, TransactionState.FAILED)
+					|| !this.isOnJobDatabase.doInConnection(connection)) ? null : WrittenRows.count(connection);
 		}
 		catch (SQLException ex) {
 			throw new DataAccessResourceFailureException("Could not count the rows that an effect has written", ex);

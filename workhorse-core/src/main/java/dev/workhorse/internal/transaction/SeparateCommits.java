@@ -24,10 +24,19 @@ public final class SeparateCommits {
 
 	private final BooleanSupplier isHandlerRunning;
 
-	SeparateCommits(OtherPools pools, String jobType, BooleanSupplier isHandlerRunning) {
+	private final BooleanSupplier isOnJobDatabase;
+
+	/**
+	 * Watch a handler's transaction.
+	 * @param isOnJobDatabase tells whether that transaction is on the job database. It is
+	 * asked last, because it makes a lazy {@code DataSource} connect.
+	 */
+	SeparateCommits(OtherPools pools, String jobType, BooleanSupplier isHandlerRunning,
+			BooleanSupplier isOnJobDatabase) {
 		this.pools = pools;
 		this.jobType = jobType;
 		this.isHandlerRunning = isHandlerRunning;
+		this.isOnJobDatabase = isOnJobDatabase;
 	}
 
 	/**
@@ -51,10 +60,10 @@ public final class SeparateCommits {
 			return;
 		}
 		for (SeparateCommits handler : ofHandlersExcept(ending)) {
-			if (handler.pools.hasWritten(ending)) {
+			if (handler.pools.hasWritten(ending) && handler.isOnJobDatabase.getAsBoolean()) {
 				throw handler.refusal(("it has written through a second pool, with %s; give that code the "
-						+ "DataSource of the jobs. For a separate commit, use job.effect, or REQUIRES_NEW with the "
-						+ "manager of the jobs' DataSource")
+						+ "DataSource and the manager of the handler's transaction. For a separate commit, use "
+						+ "job.effect, or REQUIRES_NEW with the handler's manager")
 					.formatted(manager.name()));
 			}
 		}
@@ -63,10 +72,22 @@ public final class SeparateCommits {
 	// Nothing tells whether such a transaction has written.
 	static void check(HiddenTransaction ending) {
 		for (SeparateCommits handler : ofHandlersExcept(null)) {
-			if (ending.mayBeOnJobDatabase(handler.pools)) {
+			if (ending.mayBeOnJobDatabase(handler.pools) && handler.isOnJobDatabase.getAsBoolean()) {
 				throw handler.refusal(ending.describeWithCure());
 			}
 		}
+	}
+
+	/**
+	 * Whether a transaction is that of a running handler, outside the work of an effect.
+	 */
+	static boolean areRefusedBeside(Transaction transaction) {
+		return insideEffect.get() == null && isOfRunningHandler(transaction);
+	}
+
+	static boolean isOfRunningHandler(Transaction transaction) {
+		SeparateCommits handler = transaction.separateCommits;
+		return handler != null && transaction.isOpen() && handler.isHandlerRunning.getAsBoolean();
 	}
 
 	// Leaves out suspended transactions: their handlers have asked for a separate commit.
@@ -74,8 +95,7 @@ public final class SeparateCommits {
 		List<SeparateCommits> found = new ArrayList<>();
 		for (Transaction other : Transaction.ofThread()) {
 			SeparateCommits handler = other.separateCommits;
-			if (handler != null && !other.equals(ending) && other.isOpen() && insideEffect.get() == null
-					&& handler.isHandlerRunning.getAsBoolean()
+			if (handler != null && !other.equals(ending) && areRefusedBeside(other)
 					&& TransactionSynchronizationManager.getResourceMap().containsValue(other.connection.holder())) {
 				found.add(handler);
 			}

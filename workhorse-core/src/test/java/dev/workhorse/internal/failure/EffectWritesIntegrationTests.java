@@ -94,7 +94,8 @@ class EffectWritesIntegrationTests {
 			return cured.get() && write(write, job);
 		});
 		assertThat(failed.state()).isEqualTo(JobState.FAILED);
-		assertThat(failed.errors().get(0).message()).contains("effect 'charge'", this.type, "after the effect");
+		assertThat(failed.errors().get(0).message()).contains("effect 'charge'", this.type, "after the effect",
+				"unchanged code succeeds without that write");
 		cured.set(true);
 		this.node.jobs().retry(failed.id(), this.type, new Audit("ada", "moved the call"));
 		assertThat(awaitEnd(failed.id()).result()).isEqualTo("true");

@@ -13,6 +13,8 @@ import javax.sql.DataSource;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.ReadOnlyTransactionException;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
@@ -39,6 +41,8 @@ import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -243,23 +247,98 @@ class SecondPoolIntegrationTests {
 		assertThat(jobCount()).isOne();
 	}
 
-	@Test
-	void transactionOnTheJobsOwnPoolComesFirstAndThenTheInnermost() {
-		TransactionTemplate own = transactionOn(database.dataSource());
-		TransactionTemplate other = transactionOn(this.second);
-		TransactionTemplate third = transactionOn(new DriverManagerDataSource(this.url));
-		own.executeWithoutResult((status) -> {
-			other.execute((inner) -> enqueue());
-			status.setRollbackOnly();
+	@ParameterizedTest
+	@CsvSource({ "own, second", "second, own", "second, third", "third, second" })
+	void writeHasTheFateOfTheInnermostTransaction(String outerPool, String innerPool) {
+		TransactionTemplate outer = transactionOn(pool(outerPool));
+		TransactionTemplate inner = transactionOn(pool(innerPool));
+		outer.executeWithoutResult((status) -> {
+			enqueue();
+			inner.executeWithoutResult((rolledBack) -> {
+				assertThat(this.workhorse.jobs().find(enqueue())).isPresent();
+				rolledBack.setRollbackOnly();
+			});
 		});
-		other.executeWithoutResult((status) -> assertThat(survivesRollback(own)).isFalse());
-		other.executeWithoutResult((status) -> assertThat(survivesRollback(third)).isFalse());
-		third.executeWithoutResult((status) -> assertThat(survivesRollback(other)).isFalse());
-		other.executeWithoutResult((status) -> {
+		assertThat(jobCount()).isOne();
+		UUID committed = outer.execute((status) -> {
+			status.setRollbackOnly();
+			enqueue();
+			UUID job = inner.execute((innerStatus) -> enqueue());
+			enqueue();
+			return job;
+		});
+		assertThat(this.workhorse.jobs().find(committed)).isPresent();
+		assertThat(jobCount()).isEqualTo(2);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "own, second", "second, own", "second, third" })
+	void callbacksAfterTheInnermostTransactionCommitByThemselves(String outerPool, String innerPool) {
+		transactionOn(pool(outerPool)).executeWithoutResult((status) -> {
+			status.setRollbackOnly();
+			enqueue();
+			for (boolean rollBack : List.of(false, true)) {
+				transactionOn(pool(innerPool)).executeWithoutResult((inner) -> {
+					TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+						@Override
+						public void afterCommit() {
+							enqueue();
+						}
+
+						@Override
+						public void afterCompletion(int outcome) {
+							enqueue();
+						}
+
+					});
+					if (rollBack) {
+						inner.setRollbackOnly();
+					}
+				});
+			}
+		});
+		assertThat(jobCount()).isEqualTo(3);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "own", "second" })
+	void innerTransactionThatIsReadOnlyOrOnAnotherDatabaseIsSkipped(String outerPool) {
+		TransactionTemplate readOnly = transactionOn(pool("third"));
+		readOnly.setReadOnly(true);
+		transactionOn(pool(outerPool)).executeWithoutResult((status) -> {
+			readOnly.execute((inner) -> enqueue());
 			transactionOn(unrelated.dataSource()).execute((inner) -> enqueue());
 			status.setRollbackOnly();
 		});
 		assertThat(jobCount()).isZero();
+	}
+
+	@Test
+	void adviceForAReadOnlyTransactionWorksOnASecondPool() {
+		TransactionTemplate readOnly = transactionOn(database.dataSource());
+		readOnly.setReadOnly(true);
+		TransactionTemplate apart = transactionOn(this.second);
+		apart.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+		readOnly.executeWithoutResult((status) -> {
+			assertThatExceptionOfType(ReadOnlyTransactionException.class).isThrownBy(this::enqueue)
+				.withMessageContainingAll("REQUIRES_NEW", "a transaction manager of the job database");
+			apart.execute((inner) -> enqueue());
+		});
+		assertThat(jobCount()).isOne();
+	}
+
+	@Test
+	void jobOfAnOuterPoolIsAPrerequisiteOnlyInItsOwnTransaction() {
+		transactionOn(this.second).executeWithoutResult((status) -> {
+			EnqueueOptions after = EnqueueOptions.defaults().after(enqueue());
+			assertThatExceptionOfType(InvalidRequestException.class)
+				.isThrownBy(() -> transactionOn(database.dataSource())
+					.execute((inner) -> this.workhorse.queue().enqueue(this.name, 1, after)))
+				.withMessageContaining("uncommitted");
+			this.workhorse.queue().enqueue(this.name, 1, after);
+		});
+		assertThat(jobCount()).isEqualTo(2);
 	}
 
 	@Test
@@ -281,6 +360,14 @@ class SecondPoolIntegrationTests {
 			enqueue();
 		});
 		assertThat(jobCount()).isOne();
+	}
+
+	private DataSource pool(String name) {
+		return switch (name) {
+			case "own" -> database.dataSource();
+			case "second" -> this.second;
+			default -> new DriverManagerDataSource(this.url);
+		};
 	}
 
 	private boolean survivesRollback(TransactionTemplate transaction) {

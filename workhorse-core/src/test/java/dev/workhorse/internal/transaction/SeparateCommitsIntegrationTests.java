@@ -18,6 +18,8 @@ import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -44,14 +46,20 @@ class SeparateCommitsIntegrationTests {
 
 	@BeforeEach
 	void createBookings() {
-		database.jdbc().execute("drop table if exists booking; create table booking (name text)");
+		database.jdbc().execute("""
+				drop table if exists booking, account;
+				create table booking (name text);
+				create table account (id serial);
+				insert into account default values
+				""");
 	}
 
 	@Test
 	void commitIsRefusedWithTheCure() {
 		JobDetails job = run((context) -> commitBooking());
 		assertThat(job.state()).isEqualTo(JobState.FAILED);
-		assertThat(job.errors().get(0).message()).contains(this.type, "give that code the DataSource of the jobs");
+		assertThat(job.errors().get(0).message()).contains(this.type,
+				"give that code the DataSource and the manager of the handler's transaction");
 		assertThat(bookings()).isZero();
 	}
 
@@ -87,10 +95,40 @@ class SeparateCommitsIntegrationTests {
 		assertSucceedsWith(3, (context) -> apart.execute((status) -> commitBooking()));
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "select from booking", "select from account for share", "select from account for update",
+			"select nextval('account_id_seq') from generate_series(1, 40)",
+			"set transaction isolation level serializable; select from account for share",
+			"create temporary table copy on commit drop as select * from account" })
+	void transactionThatChangesNoTableMayCommit(String sql) {
+		assertSucceedsWith(0,
+				(context) -> this.second.executeWithoutResult((status) -> new JdbcTemplate(this.pool).execute(sql)));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "update account set id = 0", "truncate account", "drop table account",
+			"with gone as (delete from account returning id) select from gone" })
+	void everyChangeOfATableIsRefused(String sql) {
+		assertThat(
+				run((context) -> this.second.executeWithoutResult((status) -> new JdbcTemplate(this.pool).execute(sql)))
+					.state())
+			.isEqualTo(JobState.FAILED);
+		assertThat(database.jdbc().queryForList("select id from account", Integer.class)).containsExactly(1);
+	}
+
 	@Test
-	void transactionThatOnlyReadsMayCommit() {
-		assertSucceedsWith(0, (context) -> this.second
-			.executeWithoutResult((status) -> new JdbcTemplate(this.pool).execute("select from booking")));
+	void enqueueOnTheSecondPoolJoinsTheHandlersTransaction() {
+		assertSucceedsWith(0, (context) -> this.second.execute((status) -> enqueueMail()));
+		assertThat(mails()).isOne();
+	}
+
+	@Test
+	void effectMayEnqueueInItsTransactionOnTheSecondPool() {
+		assertSucceedsWith(1, (context) -> context.effect("book", UUID.class, () -> this.second.execute((status) -> {
+			book(this.pool);
+			return enqueueMail();
+		})));
+		assertThat(mails()).isOne();
 	}
 
 	@Test
@@ -131,6 +169,14 @@ class SeparateCommitsIntegrationTests {
 		finally {
 			node.stop(Duration.ZERO);
 		}
+	}
+
+	private UUID enqueueMail() {
+		return database.builder().build().queue().enqueue(this.type + ".mail", "x");
+	}
+
+	private long mails() {
+		return database.count("job where type = '" + this.type + ".mail'");
 	}
 
 	private Integer commitBooking() {

@@ -33,6 +33,8 @@ import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.StatementCounter;
+import dev.workhorse.testsupport.TestDatabase;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -61,6 +63,10 @@ class TransactionSafetyIntegrationTests {
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.create();
 
+	@AutoClose
+	private static final TestDatabase unrelated = TestDatabase.create("empty", (dataSource) -> {
+	});
+
 	private final String name = database.unique("safety");
 
 	private final List<String> counted = new CopyOnWriteArrayList<>();
@@ -76,6 +82,8 @@ class TransactionSafetyIntegrationTests {
 
 	private final TransactionTemplate second = new TransactionTemplate(
 			reporting(new DelegatingDataSource(database.dataSource())));
+
+	private final TransactionTemplate elsewhere = new TransactionTemplate(reporting(unrelated.dataSource()));
 
 	@Test
 	void transactionalHandlerThatFailsTwiceBooksOnce() {
@@ -95,7 +103,7 @@ class TransactionSafetyIntegrationTests {
 	}
 
 	@Test
-	void invokeInASecondTransactionSupersedesNothingIfTheOuterOneRollsBack() {
+	void invokeSupersedesNothingIfTheTransactionThatItJoinsRollsBack() {
 		CompletableFuture<JobContext> running = new CompletableFuture<>();
 		CompletableFuture<String> finish = new CompletableFuture<>();
 		withNode(HandlerDefinition.of(this.name, String.class, (payload, context) -> {
@@ -105,9 +113,14 @@ class TransactionSafetyIntegrationTests {
 			UUID job = invoke(node).jobId();
 			Polling.await().until(running::isDone);
 			this.transaction.executeWithoutResult((outer) -> {
-				assertThat(this.second.execute((inner) -> invoke(node)).outcome()).isEqualTo(InvokeOutcome.SUPERSEDED);
+				assertThat(this.elsewhere.execute((inner) -> invoke(node)).outcome())
+					.isEqualTo(InvokeOutcome.SUPERSEDED);
 				outer.setRollbackOnly();
 			});
+			this.transaction.executeWithoutResult((outer) -> this.second.executeWithoutResult((inner) -> {
+				assertThat(invoke(node).outcome()).isEqualTo(InvokeOutcome.SUPERSEDED);
+				inner.setRollbackOnly();
+			}));
 			assertThat(running.join().isSuperseded()).isFalse();
 			finish.complete("done");
 			awaitSuccess(job);
@@ -115,10 +128,10 @@ class TransactionSafetyIntegrationTests {
 	}
 
 	@Test
-	void readOnlyTransactionStaysReadOnlyInsideASecondOne() {
+	void readOnlyTransactionStaysReadOnlyInsideOneOnAnotherDatabase() {
 		this.transaction.setReadOnly(true);
 		assertThatExceptionOfType(ReadOnlyTransactionException.class).isThrownBy(
-				() -> this.transaction.execute((outer) -> this.second.execute((inner) -> invoke(this.workhorse))));
+				() -> this.transaction.execute((outer) -> this.elsewhere.execute((inner) -> invoke(this.workhorse))));
 	}
 
 	@Test

@@ -1,0 +1,14 @@
+package dev.workhorse.internal.transaction;
+
+import org.springframework.jdbc.core.ConnectionCallback;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+
+/**
+ * The connection of one of this thread's read-write transactions.
+ *
+ * @param holder the bound resource
+ * @param isOnJobDatabase tells whether the holder's connection leads to the job database,
+ * and makes a lazy one connect
+ */
+public record WritableConnection(ConnectionHolder holder, ConnectionCallback<Boolean> isOnJobDatabase) {
+}
