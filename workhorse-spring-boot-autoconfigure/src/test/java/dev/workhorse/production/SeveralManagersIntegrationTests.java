@@ -16,6 +16,7 @@ import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
+import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,6 +37,7 @@ import org.springframework.context.annotation.Primary;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Transactional;
@@ -73,6 +75,7 @@ class SeveralManagersIntegrationTests {
 	@BeforeAll
 	static void start() {
 		observer.execute("create table booking (id serial)");
+		observer.execute(LedgerEntry.TABLES);
 		new JdbcTemplate(unrelated.dataSource()).execute("create table booking (id serial)");
 		context = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
 			.properties(TestJobStore.properties(database))
@@ -84,7 +87,7 @@ class SeveralManagersIntegrationTests {
 
 	@BeforeEach
 	void forgetEarlierTests() {
-		observer.execute("delete from booking");
+		observer.execute("delete from booking; delete from ledger; insert into ledger values (0, 'old')");
 	}
 
 	@ParameterizedTest
@@ -96,7 +99,7 @@ class SeveralManagersIntegrationTests {
 			book("main");
 			module.executeWithoutResult((status) -> jdbc("main").execute("select 1"));
 		};
-		assertRefused(run(handler, booking), "'same'", ONE_MANAGER);
+		assertRefused(run(handler, booking), "'same'", "'main'", ONE_MANAGER);
 		module.setTransactionManager(context.getBean("main", PlatformTransactionManager.class));
 		assertBookedOnce(run(handler, booking));
 	}
@@ -109,7 +112,7 @@ class SeveralManagersIntegrationTests {
 		});
 		for (Runnable order : orders) {
 			assertThatExceptionOfType(JobStoreException.class).isThrownBy(() -> in("main", order))
-				.withMessageContainingAll("'same'", ONE_MANAGER);
+				.withMessageContainingAll("'same'", "'main'", ONE_MANAGER);
 		}
 		assertThat(mails()).isZero();
 		assertThat(bookings()).isZero();
@@ -143,7 +146,7 @@ class SeveralManagersIntegrationTests {
 	void handlerOnASecondPoolCommitsThroughAnotherOnlyOnPurpose(String other) {
 		Runnable booking = () -> in(other, () -> book(other));
 		assertRefused(run("second", (job) -> booking.run()), "'%s'".formatted(other),
-				"REQUIRES_NEW with the handler's manager");
+				"REQUIRES_NEW with the transaction manager 'second'");
 		TransactionTemplate apart = transaction("second");
 		apart.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
 		assertThat(run("second", (job) -> apart.executeWithoutResult((status) -> booking.run())).state())
@@ -166,6 +169,58 @@ class SeveralManagersIntegrationTests {
 				"after the effect");
 		assertBookedOnce(run("second", (job) -> job.effect("book", Integer.class,
 				() -> transaction("main").execute((status) -> book("main")))));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "transactional, persist", "transactional, merge", "transactional, remove", "main, persist" })
+	void effectMustNotWriteAnEntityInTheHandlersTransaction(String handler, String call) {
+		EntityManager entities = entities();
+		assertRefused(run(handler, (job) -> {
+			LedgerEntry old = entities.find(LedgerEntry.class, 0L);
+			job.effect("charge", String.class, () -> transaction("main").execute((status) -> {
+				old.text = "changed";
+				switch (call) {
+					case "persist" -> entities.persist(new LedgerEntry("new"));
+					case "merge" -> entities.merge(old);
+					default -> entities.remove(old);
+				}
+				return "paid";
+			}));
+		}), "effect 'charge'", "after the effect");
+		assertThat(entries()).containsExactly("old");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "transactional", "main" })
+	void effectMayReadEntitiesAndSaveThemInATransactionOfItsOwn(String handler) {
+		EntityManager entities = entities();
+		TransactionTemplate apart = transaction("main");
+		apart.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+		JobDetails done = run(handler, (job) -> {
+			entities.find(LedgerEntry.class, 0L).text = "before";
+			String read = job.effect("charge", String.class, () -> {
+				apart.executeWithoutResult((status) -> entities.persist(new LedgerEntry("apart")));
+				return transaction("main")
+					.execute((status) -> entities.createQuery("select text from ledger where id = 0", String.class)
+						.getSingleResult());
+			});
+			entities.persist(new LedgerEntry("after " + read));
+		});
+		assertThat(done.state()).isEqualTo(JobState.SUCCEEDED);
+		assertThat(entries()).containsExactlyInAnyOrder("before", "apart", "after before");
+	}
+
+	@Test
+	void queryInAnEffectKeepsTheTimeoutOfItsTransaction() {
+		TransactionTemplate limited = transaction("main");
+		limited.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+		limited.setTimeout(600);
+		AtomicReference<Object> timeout = new AtomicReference<>();
+		run("main", (job) -> limited.execute((status) -> job.effect("ask", Boolean.class, () -> {
+			timeout.set(entities().createQuery("from ledger").getHints().get("jakarta.persistence.query.timeout"));
+			return true;
+		})));
+		assertThat(timeout.get()).isNotNull();
 	}
 
 	@Test
@@ -201,6 +256,14 @@ class SeveralManagersIntegrationTests {
 	private int mails() {
 		return observer.queryForObject("select count(*) from workhorse.job where type = ?", Integer.class,
 				this.mailType);
+	}
+
+	private static EntityManager entities() {
+		return SharedEntityManagerCreator.createSharedEntityManager(context.getBean(EntityManagerFactory.class));
+	}
+
+	private static List<String> entries() {
+		return observer.queryForList("select text from ledger", String.class);
 	}
 
 	private static int bookings() {

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.core.TransactionState;
 
 import org.springframework.dao.DataAccessResourceFailureException;
-import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.datasource.ConnectionHandle;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -19,7 +18,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /**
  * Finds out whether the work of an effect writes rows in the handler's transaction. It
  * asks the database only if the work asks Spring for that transaction's connection. So it
- * does not see JPA, nor code that already had the connection.
+ * does not see code that already had the connection. Of JPA, it sees the entities that
+ * the work saves or removes.
  */
 final class EffectWrites implements ConnectionHandle {
 
@@ -27,7 +27,7 @@ final class EffectWrites implements ConnectionHandle {
 
 	private final ConnectionHandle originalHandle;
 
-	private final ConnectionCallback<Boolean> isOnJobDatabase;
+	private final WritableConnection watched;
 
 	/**
 	 * Whether a resource such as an entity manager may flush the handler's earlier
@@ -35,6 +35,10 @@ final class EffectWrites implements ConnectionHandle {
 	 * and its release count.
 	 */
 	private final boolean othersMayFlush;
+
+	private final Runnable stopEntityWatch;
+
+	private boolean hasWrittenEntity;
 
 	private @Nullable Connection usedConnection;
 
@@ -47,16 +51,18 @@ final class EffectWrites implements ConnectionHandle {
 	 */
 	EffectWrites(WritableConnection watched) {
 		this.holder = watched.holder();
-		this.isOnJobDatabase = watched.isOnJobDatabase();
+		this.watched = watched;
 		this.originalHandle = Objects.requireNonNull(this.holder.getConnectionHandle());
 		this.othersMayFlush = !TransactionSynchronizationManager.getResourceMap()
 			.values()
 			.stream()
 			.allMatch(ConnectionHolder.class::isInstance);
+		this.stopEntityWatch = watched.manager().entityWatch().apply(() -> this.hasWrittenEntity = true);
 		ConnectionHandles.replace(this.holder, this);
 	}
 
 	void stopWatching() {
+		this.stopEntityWatch.run();
 		if (this.holder.getConnectionHandle() == this) {
 			ConnectionHandles.replace(this.holder, this.originalHandle);
 		}
@@ -64,7 +70,7 @@ final class EffectWrites implements ConnectionHandle {
 
 	boolean foundAny() {
 		compareCounts();
-		return this.found;
+		return this.found || (this.hasWrittenEntity && this.watched.isOnJobDatabase());
 	}
 
 	@Override
@@ -99,7 +105,8 @@ final class EffectWrites implements ConnectionHandle {
 	private @Nullable WrittenRows count(Connection connection) {
 		try {
 			return (connection.isClosed() || DriverState.hasTransactionState(connection, TransactionState.FAILED)
-					|| !this.isOnJobDatabase.doInConnection(connection)) ? null : WrittenRows.count(connection);
+					|| !this.watched.leadsToJobDatabase().doInConnection(connection)) ? null
+							: WrittenRows.count(connection);
 		}
 		catch (SQLException ex) {
 			throw new DataAccessResourceFailureException("Could not count the rows that an effect has written", ex);

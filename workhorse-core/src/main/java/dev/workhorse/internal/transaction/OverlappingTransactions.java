@@ -21,23 +21,21 @@ final class OverlappingTransactions {
 		Transaction outer = Transaction.on(connection);
 		if (outer != null && outer.isOpen()
 				&& (SeparateCommits.isOfRunningHandler(outer) || outer.hasWorkhorseWrites())) {
-			throw refusal("begin a transaction inside one that runs or stores a job", manager);
+			throw refusal("begin a transaction inside one that runs or stores a job", manager, outer);
 		}
 	}
 
 	static void refuseWrite(Transaction joined, String operation) {
-		if (joined.intruder != null) {
-			throw refusal(operation, joined.intruder);
+		if (joined.overlapped != null) {
+			throw refusal(operation, joined.manager(), joined.overlapped);
 		}
 	}
 
-	private static JobStoreException refusal(String operation, ManagerDescription inner) {
-		return new JobStoreException(
-				("Cannot %s, because %s does not join the transaction that another manager has "
-						+ "open on its DataSource, and would commit or roll back that one halfway; use the "
-						+ "JpaTransactionManager for both, which also covers JDBC")
-					.formatted(operation, inner.name()),
-				null);
+	private static JobStoreException refusal(String operation, ManagerDescription inner, Transaction outer) {
+		return new JobStoreException(("Cannot %s, because %s does not join the transaction that %s has "
+				+ "open on its DataSource, and would commit or roll back that one halfway; use the "
+				+ "JpaTransactionManager for both, which also covers JDBC")
+			.formatted(operation, inner.name(), outer.manager().nameOr("another manager")), null);
 	}
 
 }

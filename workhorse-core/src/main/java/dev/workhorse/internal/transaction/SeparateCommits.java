@@ -22,6 +22,8 @@ public final class SeparateCommits {
 
 	private final String jobType;
 
+	private final ManagerDescription manager;
+
 	private final BooleanSupplier isHandlerRunning;
 
 	private final BooleanSupplier isOnJobDatabase;
@@ -31,10 +33,11 @@ public final class SeparateCommits {
 	 * @param isOnJobDatabase tells whether that transaction is on the job database. It is
 	 * asked last, because it makes a lazy {@code DataSource} connect.
 	 */
-	SeparateCommits(OtherPools pools, String jobType, BooleanSupplier isHandlerRunning,
+	SeparateCommits(OtherPools pools, String jobType, ManagerDescription manager, BooleanSupplier isHandlerRunning,
 			BooleanSupplier isOnJobDatabase) {
 		this.pools = pools;
 		this.jobType = jobType;
+		this.manager = manager;
 		this.isHandlerRunning = isHandlerRunning;
 		this.isOnJobDatabase = isOnJobDatabase;
 	}
@@ -55,7 +58,7 @@ public final class SeparateCommits {
 		};
 	}
 
-	static void check(Transaction ending, ManagerDescription manager) {
+	static void check(Transaction ending) {
 		if (ending.isReadOnly()) {
 			return;
 		}
@@ -63,8 +66,8 @@ public final class SeparateCommits {
 			if (handler.pools.hasWritten(ending) && handler.isOnJobDatabase.getAsBoolean()) {
 				throw handler.refusal(("it has written through a second pool, with %s; give that code the "
 						+ "DataSource and the manager of the handler's transaction. For a separate commit, use "
-						+ "job.effect, or REQUIRES_NEW with the handler's manager")
-					.formatted(manager.name()));
+						+ "job.effect, or REQUIRES_NEW with %s")
+					.formatted(ending.manager().name(), handler.manager.nameOr("the handler's manager")));
 			}
 		}
 	}

@@ -335,7 +335,7 @@ class SecondPoolIntegrationTests {
 			assertThatExceptionOfType(InvalidRequestException.class)
 				.isThrownBy(() -> transactionOn(database.dataSource())
 					.execute((inner) -> this.workhorse.queue().enqueue(this.name, 1, after)))
-				.withMessageContaining("uncommitted");
+				.withMessageContainingAll("uncommitted", "enqueue both jobs there");
 			this.workhorse.queue().enqueue(this.name, 1, after);
 		});
 		assertThat(jobCount()).isEqualTo(2);
