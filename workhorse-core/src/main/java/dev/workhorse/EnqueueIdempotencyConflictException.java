@@ -109,8 +109,8 @@ public class EnqueueIdempotencyConflictException extends WorkhorseException {
 	}
 
 	/**
-	 * The job that holds the key.
-	 * @return the id of the existing job
+	 * The job that holds the key, or the event if an emit was refused.
+	 * @return the id of the existing job or event
 	 */
 	public UUID existingJobId() {
 		return this.conflict.existingJobId();

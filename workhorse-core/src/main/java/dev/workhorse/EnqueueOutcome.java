@@ -23,8 +23,9 @@ public enum EnqueueOutcome implements Labeled {
 	REPLACED,
 
 	/**
-	 * A debounced request was dropped, because it came too late or its key is in use in
-	 * another {@link KeyMode}. {@link EnqueueResult#reason()} tells which.
+	 * A debounced request was dropped. It has {@link Debounce#withoutFollowUp()} and came
+	 * too late or found its key in another {@link KeyMode}, or the job of its key was
+	 * erased. {@link EnqueueResult#reason()} gives the reason.
 	 */
 	NON_REPLACEABLE,
 

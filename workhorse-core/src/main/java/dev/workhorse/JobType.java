@@ -29,7 +29,7 @@ import java.lang.annotation.Target;
 public @interface JobType {
 
 	/**
-	 * The job type, 1 to 256 UTF-8 bytes. Placeholders are not resolved.
+	 * The job type, 1 to 256 UTF-8 bytes. A placeholder is refused.
 	 * @return the job type
 	 */
 	String value();

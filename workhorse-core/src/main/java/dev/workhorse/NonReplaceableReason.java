@@ -3,7 +3,8 @@ package dev.workhorse;
 import dev.workhorse.internal.api.Labeled;
 
 /**
- * Why a debounced request did not replace the previous one.
+ * Why a debounced request was dropped. Without an erasure, that happens only with
+ * {@link Debounce#withoutFollowUp()}.
  */
 public enum NonReplaceableReason implements Labeled {
 

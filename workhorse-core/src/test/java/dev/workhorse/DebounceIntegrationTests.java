@@ -27,7 +27,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The table of debounce: key state × window × schedule → outcome, line by line.
+ * The table of debounce without follow-up: key state × window × schedule → outcome, line
+ * by line.
  */
 class DebounceIntegrationTests {
 
@@ -105,6 +106,10 @@ class DebounceIntegrationTests {
 		assertThat(result.reason()).isEqualTo(reason);
 		assertThat(result.jobId().equals(first)).isEqualTo(outcome != EnqueueOutcome.ACCEPTED);
 		if (outcome == EnqueueOutcome.NON_REPLACEABLE) {
+			assertThat(this.queue.enqueue("other-type", 3,
+					EnqueueOptions.debounce(Debounce.reset(this.key, WINDOW).withoutFollowUp())))
+				.as("a call that returns only an id")
+				.isEqualTo(first);
 			assertThat(database.payload(first)).isEqualTo("1");
 			assertThat(database.snapshot(first).get("run")).isEqualTo(before.get("run"));
 		}
@@ -182,7 +187,7 @@ class DebounceIntegrationTests {
 	void replaceTakesOverEverythingOfTheNewRequest() {
 		UUID job = request(1, Debounce.reset(this.key, WINDOW)).jobId();
 		Instant deadline = START.plusSeconds(3_600);
-		EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset(this.key, WINDOW))
+		EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset(this.key, WINDOW).withoutFollowUp())
 			.queue("other")
 			.priority(7)
 			.concurrencyKey("customer-1")
@@ -240,7 +245,7 @@ class DebounceIntegrationTests {
 			String hot = this.key + "-" + round;
 			Race.Outcomes<EnqueueResult> outcomes = Race.of(16)
 				.run((thread) -> this.queue.enqueueWithResult("type", thread,
-						EnqueueOptions.debounce(Debounce.reset(hot, WINDOW))));
+						EnqueueOptions.debounce(Debounce.reset(hot, WINDOW).withoutFollowUp())));
 			assertThat(outcomes.failures()).isEmpty();
 			List<EnqueueResult> results = outcomes.values();
 			assertThat(results).extracting(EnqueueResult::jobId).hasSize(16).containsOnly(results.get(0).jobId());
@@ -261,11 +266,11 @@ class DebounceIntegrationTests {
 	void replaceAndClaimRaceToOneOfTwoEnds() throws Exception {
 		for (int round = 0; round < TestSize.of(20, 100); round++) {
 			String hot = this.key + "-claim-" + round;
-			UUID job = this.queue.enqueue("type", "old", EnqueueOptions.debounce(Debounce.reset(hot, WINDOW)));
+			UUID job = this.queue.enqueue("type", "old",
+					EnqueueOptions.debounce(Debounce.reset(hot, WINDOW).withoutFollowUp()));
 			database.jdbc().update("update workhorse.job_run set state = 'ready' where job_id = ?", job);
-			Function<Integer, Object> racer = (thread) -> (thread == 0)
-					? this.queue.enqueueWithResult("type", "new", EnqueueOptions.debounce(Debounce.reset(hot, WINDOW)))
-					: claim(job);
+			Function<Integer, Object> racer = (thread) -> (thread == 0) ? this.queue.enqueueWithResult("type", "new",
+					EnqueueOptions.debounce(Debounce.reset(hot, WINDOW).withoutFollowUp())) : claim(job);
 			Race.Outcomes<Object> outcomes = Race.of(2).run((thread) -> racer.apply(thread));
 			assertThat(outcomes.failures()).isEmpty();
 			EnqueueResult result = (EnqueueResult) outcomes.values().get(0);
@@ -286,7 +291,7 @@ class DebounceIntegrationTests {
 	void replaceAndCancelRaceToAReplacedJobThatIsCancelledOrToANewOne() throws Exception {
 		for (int round = 0; round < TestSize.of(20, 100); round++) {
 			String hot = this.key + "-cancel-" + round;
-			EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset(hot, WINDOW));
+			EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset(hot, WINDOW).withoutFollowUp());
 			UUID job = this.queue.enqueue("type", "old", options);
 			Race.Outcomes<Object> outcomes = Race.of(2)
 				.run((thread) -> (thread == 0) ? this.queue.enqueueWithResult("type", "new", options)
@@ -306,7 +311,7 @@ class DebounceIntegrationTests {
 	void replaceAndPurgeRaceToAReplacedJobThatIsGoneOrToANewOne() throws Exception {
 		for (int round = 0; round < TestSize.of(20, 100); round++) {
 			String hot = this.key + "-purge-" + round;
-			EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset(hot, WINDOW)).queue(hot);
+			EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset(hot, WINDOW).withoutFollowUp()).queue(hot);
 			UUID job = this.queue.enqueue("type", "old", options);
 			Race.Outcomes<Object> outcomes = Race.of(2)
 				.run((thread) -> (thread == 0) ? this.queue.enqueueWithResult("type", "new", options)
@@ -350,7 +355,7 @@ class DebounceIntegrationTests {
 	}
 
 	private EnqueueResult request(int payload, Debounce debounce) {
-		return this.queue.enqueueWithResult("type", payload, EnqueueOptions.debounce(debounce));
+		return this.queue.enqueueWithResult("type", payload, EnqueueOptions.debounce(debounce.withoutFollowUp()));
 	}
 
 	private UUID holder() {

@@ -137,7 +137,7 @@ class DefaultConcurrencyKeysIntegrationTests {
 
 	@Test
 	void replacementBringsItsOwnKey() {
-		send(Way.INVOKE, new Bill("acme"));
+		send(Way.INVOKE, new Bill(null));
 		assertThat(keysAfter(Way.INVOKE, new Bill("globex"))).containsExactly("globex");
 	}
 

@@ -34,9 +34,9 @@ class FollowUpContractIntegrationTests {
 
 	private final String key = database.unique("follow-up");
 
-	private final Debounce plain = Debounce.reset(this.key, WINDOW);
+	private final Debounce dropping = Debounce.reset(this.key, WINDOW).withoutFollowUp();
 
-	private final Debounce followUp = this.plain.followUp();
+	private final Debounce followUp = Debounce.reset(this.key, WINDOW);
 
 	private final Queue queue = database.queue();
 
@@ -66,9 +66,12 @@ class FollowUpContractIntegrationTests {
 			""")
 	void lastRequestRunsWhateverTheStateOfTheJob(String state, String window, EnqueueOutcome outcome, JobState before,
 			JobState after) {
-		for (Debounce debounce : List.of(this.followUp, Debounce.preserve(this.key + "-preserve", WINDOW).followUp())) {
+		for (Debounce debounce : List.of(this.followUp, Debounce.preserve(this.key + "-preserve", WINDOW),
+				Debounce.reset(this.key + "-earlier", WINDOW))) {
 			database.clock().freezeAt(START);
-			UUID first = request(1, debounce).jobId();
+			// an earlier release stored a plain debounce without follow-up
+			boolean earlier = debounce.key().value().endsWith("-earlier");
+			UUID first = request(1, (earlier) ? debounce.withoutFollowUp() : debounce).jobId();
 			database.clock().advance((window.equals("open")) ? WINDOW.minusMillis(1) : WINDOW);
 			bringAbout(state, first);
 			EnqueueResult result = request(2, debounce);
@@ -107,22 +110,22 @@ class FollowUpContractIntegrationTests {
 	void dueJobTakesTheRequestAndStaysDue() {
 		UUID job = request(1, this.followUp).jobId();
 		database.clock().advance(Duration.ofSeconds(30));
-		assertThat(request(2, this.plain).reason()).isEqualTo(NonReplaceableReason.WINDOW_ELAPSED_PENDING);
+		assertThat(request(2, this.dropping).reason()).isEqualTo(NonReplaceableReason.WINDOW_ELAPSED_PENDING);
 		assertThat(request(3, this.followUp).outcome()).isEqualTo(EnqueueOutcome.REPLACED);
 		assertThat(database.runAt(job)).isEqualTo(START.plus(WINDOW));
 	}
 
 	@Test
-	void plainRequestFollowsItsOwnRuleForTheJobBehind() {
+	void requestWithoutFollowUpFollowsItsOwnRuleForTheJobBehind() {
 		UUID running = running();
 		UUID behind = request(2, this.followUp).jobId();
 		Instant accepted = START.plus(WINDOW);
 		database.clock().advance(Duration.ofSeconds(4));
-		assertThat(request(3, this.plain)).isEqualTo(new EnqueueResult(behind, EnqueueOutcome.REPLACED));
+		assertThat(request(3, this.dropping)).isEqualTo(new EnqueueResult(behind, EnqueueOutcome.REPLACED));
 		assertThat(stateOf(behind)).isEqualTo(JobState.WAITING);
 		assertThat(database.runAt(behind)).isEqualTo(accepted.plusSeconds(4).plus(WINDOW));
 		database.clock().advance(WINDOW);
-		assertThat(request(4, this.plain)).isEqualTo(
+		assertThat(request(4, this.dropping)).isEqualTo(
 				new EnqueueResult(behind, EnqueueOutcome.NON_REPLACEABLE, NonReplaceableReason.WINDOW_ELAPSED_PENDING));
 		assertThat(request(5, this.followUp)).isEqualTo(new EnqueueResult(behind, EnqueueOutcome.REPLACED));
 		assertThat(database.payload(behind)).isEqualTo("5");
@@ -133,7 +136,7 @@ class FollowUpContractIntegrationTests {
 	@Test
 	void maxDelayBoundsWhenTheJobBehindIsDue() {
 		running();
-		Debounce bounded = Debounce.reset(this.key, WINDOW).followUp().maxDelay(Duration.ofSeconds(12));
+		Debounce bounded = Debounce.reset(this.key, WINDOW).maxDelay(Duration.ofSeconds(12));
 		UUID behind = request(2, bounded).jobId();
 		database.clock().advance(Duration.ofSeconds(8));
 		assertThat(request(3, bounded).outcome()).isEqualTo(EnqueueOutcome.REPLACED);
@@ -156,8 +159,8 @@ class FollowUpContractIntegrationTests {
 		running();
 		List<EnqueueResult> results = this.queue
 			.enqueueAll(List.of(new EnqueueRequest("type", 2, EnqueueOptions.debounce(this.followUp)),
-					new EnqueueRequest("type", 3, EnqueueOptions.debounce(this.plain)),
-					new EnqueueRequest("type", 4, EnqueueOptions.debounce(Debounce.preserve(this.key, WINDOW)))));
+					new EnqueueRequest("type", 3, EnqueueOptions.debounce(this.dropping)), new EnqueueRequest("type", 4,
+							EnqueueOptions.debounce(Debounce.preserve(this.key, WINDOW).withoutFollowUp()))));
 		UUID behind = results.get(0).jobId();
 		assertThat(results).containsExactly(new EnqueueResult(behind, EnqueueOutcome.ACCEPTED),
 				new EnqueueResult(behind, EnqueueOutcome.REPLACED), new EnqueueResult(behind, EnqueueOutcome.REPLACED));
@@ -178,11 +181,11 @@ class FollowUpContractIntegrationTests {
 
 	@Test
 	void scopeAndMaxDelayKeepIt() {
-		assertThat(Debounce.reset("k", WINDOW).followUp().scope("s").maxDelay(WINDOW).isFollowUp()).isTrue();
-		assertThat(Debounce.reset("k", WINDOW).maxDelay(WINDOW).followUp().maxDelay()).isEqualTo(WINDOW);
-		assertThat(Debounce.preserve("k", WINDOW).followUp().scope("s").isFollowUp()).isTrue();
+		assertThat(Debounce.reset("k", WINDOW).scope("s").maxDelay(WINDOW).isFollowUp()).isTrue();
+		assertThat(Debounce.reset("k", WINDOW).maxDelay(WINDOW).maxDelay()).isEqualTo(WINDOW);
+		assertThat(Debounce.preserve("k", WINDOW).scope("s").isFollowUp()).isTrue();
 		assertThat(Debounce.preserve("k", WINDOW).scope("s").followUp().key().scope()).isEqualTo("s");
-		assertThat(this.plain.isFollowUp()).isFalse();
+		assertThat(this.dropping.isFollowUp()).isFalse();
 	}
 
 	private UUID running() {

@@ -49,7 +49,32 @@ class InheritedKeysIntegrationTests {
 	@Test
 	void declarationsOfTheClassWin() {
 		assertThat(PayloadType.of(Chargeback.class).jobType()).isEqualTo("chargeback");
-		assertThat(PayloadType.of(Chargeback.class).key(new Chargeback(1L, "case"))).isEqualTo("case");
+		assertThat(PayloadType.of(Chargeback.class).key(new Chargeback(1L, "case"))).isEqualTo("[\"1\",\"case\"]");
+	}
+
+	@Test
+	void keyThatIsSplitBetweenAClassAndItsInterfaceIsRefused() {
+		assertThatExceptionOfType(InvalidRequestException.class)
+			.isThrownBy(() -> this.queue.enqueue(new SplitChargeback(1L, "case")))
+			.withMessageContainingAll("SplitChargeback", "[id]", "annotate it in the class");
+		assertThat(this.queue.enqueue(new Chargeback(1L, "case")))
+			.isNotEqualTo(this.queue.enqueue(new Chargeback(2L, "case")));
+	}
+
+	@Test
+	void hiddenFieldGivesTheKeyOnlyIfItsValuesAgree() {
+		assertThat(keyOf(new Hiding("7", "7"))).isEqualTo("7");
+		assertThat(keyOf(new Hiding(null, "7"))).isEqualTo("7");
+		assertThat(keyOf(new Hiding("7", null))).isEqualTo("7");
+		assertThat(PayloadType.concurrencyKey(new Hiding(null, "7"))).isEqualTo("7");
+		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> keyOf(new Hiding("none", "secret")))
+			.withMessageContainingAll("Hiding.id", "annotate the getter")
+			.withMessageNotContaining("secret");
+		assertThat(keyOf(new HidingWithGetter("none", "7"))).isEqualTo("7");
+	}
+
+	private static String keyOf(Object payload) {
+		return PayloadType.of(payload.getClass()).key(payload);
 	}
 
 	@Test
@@ -93,7 +118,11 @@ class InheritedKeysIntegrationTests {
 	}
 
 	@JobType("chargeback")
-	record Chargeback(Long id, @JobKey String reference) implements Payment {
+	record Chargeback(@JobKey Long id, @JobKey String reference) implements Payment {
+
+	}
+
+	record SplitChargeback(Long id, @JobKey String reference) implements Payment {
 	}
 
 	record Ambiguous(Long id) implements Payment, Audited {
@@ -119,6 +148,52 @@ class InheritedKeysIntegrationTests {
 
 		Subaccount(long id) {
 			super(id);
+		}
+
+	}
+
+	static class Hidden {
+
+		@JobKey
+		@ConcurrencyKey
+		private final String id;
+
+		Hidden(String id) {
+			this.id = id;
+		}
+
+		String getId() {
+			return this.id;
+		}
+
+	}
+
+	static class Hiding extends Hidden {
+
+		private final String id;
+
+		Hiding(String hidden, String id) {
+			super(hidden);
+			this.id = id;
+		}
+
+		@Override
+		String getId() {
+			return this.id;
+		}
+
+	}
+
+	static class HidingWithGetter extends Hiding {
+
+		HidingWithGetter(String hidden, String id) {
+			super(hidden, id);
+		}
+
+		@JobKey
+		@Override
+		String getId() {
+			return super.getId();
 		}
 
 	}

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -37,10 +38,10 @@ class KeyModesIntegrationTests {
 	@CsvSource(textBlock = """
 			IDEMPOTENCY, live,    IDEMPOTENCY, replayed
 			IDEMPOTENCY, live,    THROTTLE,    conflict
-			IDEMPOTENCY, live,    DEBOUNCE,    non-replaceable/incompatible-key-mode
+			IDEMPOTENCY, live,    DEBOUNCE,    conflict
 			THROTTLE,    live,    IDEMPOTENCY, conflict
 			THROTTLE,    live,    THROTTLE,    coalesced
-			THROTTLE,    live,    DEBOUNCE,    non-replaceable/incompatible-key-mode
+			THROTTLE,    live,    DEBOUNCE,    conflict
 			DEBOUNCE,    live,    IDEMPOTENCY, conflict
 			DEBOUNCE,    live,    THROTTLE,    conflict
 			DEBOUNCE,    live,    DEBOUNCE,    replaced
@@ -52,7 +53,7 @@ class KeyModesIntegrationTests {
 			THROTTLE,    expired, DEBOUNCE,    accepted
 			DEBOUNCE,    expired, IDEMPOTENCY, accepted
 			DEBOUNCE,    expired, THROTTLE,    accepted
-			DEBOUNCE,    expired, DEBOUNCE,    non-replaceable/window-elapsed-pending
+			DEBOUNCE,    expired, DEBOUNCE,    replaced
 			""")
 	void modesOfTheKeyOwnerAndTheRequestDecide(KeyMode holding, String age, KeyMode requested, String expected) {
 		UUID holder = this.queue.enqueue("type", "payload", options(holding));
@@ -74,6 +75,18 @@ class KeyModesIntegrationTests {
 		String answer = result.outcome().label() + ((result.reason() != null) ? "/" + result.reason().label() : "");
 		assertThat(answer).isEqualTo(expected);
 		assertThat(result.jobId().equals(holder)).isEqualTo(!expected.equals("accepted"));
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "IDEMPOTENCY", "THROTTLE" })
+	void debounceWithoutFollowUpIsDroppedForAnotherMode(KeyMode holding) {
+		UUID holder = this.queue.enqueue("type", "payload", options(holding));
+		EnqueueOptions dropping = EnqueueOptions.debounce(Debounce.reset(this.key, WINDOW).withoutFollowUp());
+		assertThat(this.queue.enqueueWithResult("type", "payload", dropping)).isEqualTo(
+				new EnqueueResult(holder, EnqueueOutcome.NON_REPLACEABLE, NonReplaceableReason.INCOMPATIBLE_KEY_MODE));
+		assertThat(this.queue.enqueue("other-type", "payload", dropping)).isEqualTo(holder);
+		database.clock().advance(WINDOW);
+		assertThat(this.queue.enqueueWithResult("type", "payload", dropping).isAccepted()).isTrue();
 	}
 
 	@Test

@@ -32,7 +32,7 @@ class DebounceDocsIntegrationTests {
 	void lastRequestAlwaysRuns() {
 		String id = "product-0";
 		EnqueueOptions debounced = EnqueueOptions
-			.debounce(Debounce.reset(id, Duration.ofSeconds(5)).scope("search-index").followUp());
+			.debounce(Debounce.reset(id, Duration.ofSeconds(5)).scope("search-index"));
 
 		UUID tea = this.queue.enqueue("search.index", new Product(id, "Tea"), debounced);
 
@@ -81,8 +81,7 @@ class DebounceDocsIntegrationTests {
 		String id = "product-3";
 		Debounce bounded = Debounce.reset(id, Duration.ofSeconds(5))
 			.scope("search-index")
-			.maxDelay(Duration.ofMinutes(1))
-			.followUp();
+			.maxDelay(Duration.ofMinutes(1));
 		UUID job = request(bounded).jobId();
 		for (int i = 1; i <= 14; i++) {
 			database.clock().advance(Duration.ofSeconds(4));
@@ -102,7 +101,7 @@ class DebounceDocsIntegrationTests {
 	@Test
 	void preserveKeepsTheTimeOfTheFirstRequest() {
 		String account = "account-1";
-		Debounce digest = Debounce.preserve(account, Duration.ofMinutes(15)).scope("digest").followUp();
+		Debounce digest = Debounce.preserve(account, Duration.ofMinutes(15)).scope("digest");
 		UUID job = request(digest).jobId();
 		database.clock().advance(Duration.ofMinutes(14));
 		assertThat(request(digest).outcome()).isEqualTo(EnqueueOutcome.REPLACED);
@@ -112,7 +111,8 @@ class DebounceDocsIntegrationTests {
 	@Test
 	void lateRequestGetsAJobOfItsOwn() {
 		Product product = new Product("product-5", "Tea");
-		EnqueueOptions debounced = EnqueueOptions.debounce(Debounce.reset(product.id(), Duration.ofSeconds(5)));
+		EnqueueOptions debounced = EnqueueOptions
+			.debounce(Debounce.reset(product.id(), Duration.ofSeconds(5)).withoutFollowUp());
 		UUID waiting = this.queue.enqueue("search.index", product, debounced);
 		database.clock().advance(Duration.ofSeconds(5));
 		EnqueueResult result = this.queue.enqueueWithResult("search.index", product, debounced);

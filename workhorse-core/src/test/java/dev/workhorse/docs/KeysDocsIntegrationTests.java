@@ -110,7 +110,8 @@ class KeysDocsIntegrationTests {
 
 	@Test
 	void debouncedJobThatIsMadeDueGivesUpItsKey() {
-		EnqueueOptions debounced = EnqueueOptions.debounce(Debounce.reset("product-1", Duration.ofHours(1)));
+		EnqueueOptions debounced = EnqueueOptions
+			.debounce(Debounce.reset("product-1", Duration.ofHours(1)).withoutFollowUp());
 		UUID jobId = this.queue.enqueue("index", 1, debounced);
 		boolean wasScheduled = this.jobs.runNow(jobId, new Audit("ada", "Needed for the demo"));
 		assertThat(wasScheduled).isTrue();

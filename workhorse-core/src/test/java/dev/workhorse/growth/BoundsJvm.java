@@ -3,10 +3,12 @@ package dev.workhorse.growth;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
@@ -20,7 +22,9 @@ import dev.workhorse.Queue;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.json.HeapShare;
+import dev.workhorse.internal.json.ReadBack;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
@@ -59,6 +63,7 @@ public final class BoundsJvm {
 		BoundsJvm jvm = new BoundsJvm(args[0]);
 		jvm.requests();
 		jvm.concurrentCalls();
+		jvm.concurrentCopies();
 		jvm.batches();
 		jvm.results();
 		jvm.steps();
@@ -76,9 +81,13 @@ public final class BoundsJvm {
 		assertThatIllegalArgumentException().isThrownBy(() -> queue.enqueueAll(batch(1_000, LARGE)))
 			.withMessageContaining("batches of at most %,d bytes".formatted(HeapShare.MAX_API_CALL_BYTES));
 		int fitting = HeapShare.MAX_API_CALL_BYTES / MIB;
-		Counted counted = new Counted(new AtomicInteger());
-		assertThatIllegalArgumentException().isThrownBy(() -> queue.enqueueAll(batch(100, counted)));
-		assertThat(counted.writes()).hasValue(fitting + 1);
+		Set<Integer> written = new HashSet<>();
+		List<EnqueueRequest> counted = IntStream.range(0, 100)
+			.mapToObj((i) -> new EnqueueRequest("stored", new Counted(i, written),
+					EnqueueOptions.idempotencyKey("key-" + i)))
+			.toList();
+		assertThatIllegalArgumentException().isThrownBy(() -> queue.enqueueAll(counted));
+		assertThat(written).hasSize(fitting + 1);
 		assertThat(queue.enqueueAll(batch(fitting, LARGE))).hasSize(fitting);
 		assertThatExceptionOfType(EnqueueIdempotencyConflictException.class)
 			.isThrownBy(() -> queue.enqueueAll(batch(fitting, "small")));
@@ -95,6 +104,22 @@ public final class BoundsJvm {
 			.map((call) -> CompletableFuture.runAsync(call, (task) -> new Thread(task).start()))
 			.toList()
 			.forEach(CompletableFuture::join);
+	}
+
+	// Each payload is read back into 90,000 maps, which take 20 times its JSON.
+	private void concurrentCopies() {
+		List<Map<String, Integer>> rows = Collections.nCopies(90_000, Map.of("a", 1_000));
+		ReadBack readBack = new ReadBack(new Jackson2PayloadCodec());
+		String json = new Jackson2PayloadCodec().write(rows);
+		Runnable request = () -> this.client.queue().enqueue("stored", rows);
+		Runnable result = () -> assertThat(readBack.closestForm(rows, json).lost()).isNull();
+		for (Runnable call : List.of(request, result)) {
+			Collections.nCopies(16, call)
+				.stream()
+				.map((each) -> CompletableFuture.runAsync(each, (task) -> new Thread(task).start()))
+				.toList()
+				.forEach(CompletableFuture::join);
+		}
 	}
 
 	private static List<EnqueueRequest> batch(int size, Object payload) {
@@ -191,11 +216,11 @@ public final class BoundsJvm {
 		}
 	}
 
-	record Counted(@JsonIgnore AtomicInteger writes) {
+	record Counted(@JsonIgnore int number, @JsonIgnore Set<Integer> written) {
 
 		@JsonValue
 		String json() {
-			this.writes.incrementAndGet();
+			this.written.add(this.number);
 			return LARGE;
 		}
 

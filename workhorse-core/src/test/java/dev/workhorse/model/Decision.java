@@ -15,6 +15,15 @@ enum Decision {
 		if (holder == null) {
 			return CREATE;
 		}
+		Decision decision = forSameWork(request, holder, now);
+		if (decision == INCOMPATIBLE) {
+			return (request.mode().follows()) ? CONFLICT : decision;
+		}
+		boolean touchesHolder = decision != CREATE && decision != REPLAY && decision != COALESCE;
+		return (touchesHolder && request.isForOtherWorkThan(holder)) ? CONFLICT : decision;
+	}
+
+	private static Decision forSameWork(Request request, Job holder, long now) {
 		boolean open = (holder.request.mode() == Mode.WHILE_UNFINISHED) ? holder.isLive() : now < holder.keyExpiresAt;
 		if (holder.erased) {
 			return afterErasure(request, holder, now);

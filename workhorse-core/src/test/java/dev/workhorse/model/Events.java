@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 
+import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.conductor.EmitOptions;
 import dev.workhorse.handler.EventMatch;
 import dev.workhorse.handler.WaitTimeoutException;
@@ -26,6 +27,8 @@ final class Events {
 	private final List<Event> pending = new ArrayList<>();
 
 	private @Nullable UUID keyHolder;
+
+	private @Nullable String keyHolderGroup;
 
 	static List<Move> moves() {
 		return List.of(Move.sometimes(2, (draw) -> new Emit(draw.number(), draw.oneIn(2))),
@@ -59,11 +62,32 @@ final class Events {
 
 		@Override
 		public Runnable send(World world) {
-			UUID id = world.api()
-				.conductor()
-				.emit(NAME, this.content, (this.withKey) ? EmitOptions.dedupeKey("key") : EmitOptions.defaults());
+			Events events = world.events;
+			try {
+				return check(world, world.api()
+					.conductor()
+					.emit(NAME, this.content, (this.withKey) ? EmitOptions.dedupeKey("key") : EmitOptions.defaults()));
+			}
+			catch (EnqueueIdempotencyConflictException ex) {
+				return () -> {
+					Violation.require(isOfAnotherCustomer(events), "Only the event of another customer conflicts",
+							this);
+					Violation.expect(events.keyHolder, ex.existingJobId(), "event in the conflict", this);
+					world.reached("event CONFLICT");
+				};
+			}
+		}
+
+		private boolean isOfAnotherCustomer(Events events) {
+			String group = groupOf(this.content);
+			return this.withKey && group != null && events.keyHolderGroup != null
+					&& !group.equals(events.keyHolderGroup);
+		}
+
+		private Runnable check(World world, UUID id) {
 			Events events = world.events;
 			return () -> {
+				Violation.require(!isOfAnotherCustomer(events), "An event's key never crosses customers", this);
 				if (this.withKey && events.keyHolder != null) {
 					Violation.expect(events.keyHolder, id, "id of a repeated event", this);
 					world.reached("event repeated");
@@ -71,6 +95,7 @@ final class Events {
 				}
 				if (this.withKey) {
 					events.keyHolder = id;
+					events.keyHolderGroup = groupOf(this.content);
 				}
 				events.add(new Event(this.content, world.now, groupOf(this.content)));
 			};

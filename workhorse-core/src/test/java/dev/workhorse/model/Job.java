@@ -100,6 +100,9 @@ final class Job {
 	/** Whether its key has passed to a job that does not stand in for it. */
 	boolean keyTakenByOtherWork;
 
+	/** A job of another customer or type has its key, and does not stand in for it. */
+	boolean keyLostToOtherWork;
+
 	final List<Job> redrives = new ArrayList<>();
 
 	List<Job> prerequisites = List.of();

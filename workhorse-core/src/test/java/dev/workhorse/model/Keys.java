@@ -25,6 +25,9 @@ final class Keys {
 	/** Whether the last request of each key was held while its job is unfinished. */
 	private final Map<List<Object>, Boolean> lastWasWhileUnfinished = new HashMap<>();
 
+	/** What the resolver answers during a call, by payload. */
+	final Map<Object, String> resolvedGroups = new HashMap<>();
+
 	Keys(World world) {
 		this.world = world;
 	}
@@ -90,17 +93,21 @@ final class Keys {
 				.filter((earlier) -> earlier.request.mode().passesKeyOn())
 				.or(() -> Optional.ofNullable(this.released.get(request.identity()))
 					.filter((earlier) -> earlier.isLive() || Recovery.isDead(earlier)))
-				.ifPresent((earlier) -> passKeyOn(earlier, job));
+				.ifPresent((earlier) -> passKeyOn(earlier, request, job));
 			job.request = request;
 			bind(job);
 		}
 		return job;
 	}
 
-	private static void passKeyOn(Job earlier, Job job) {
+	private void passKeyOn(Job earlier, Request request, Job job) {
+		earlier.keyLostToOtherWork = request.isForOtherWorkThan(earlier);
 		earlier.keyTakenByOtherWork = earlier.request.mode() == Mode.WHILE_UNFINISHED
-				&& (earlier.program != job.program || earlier.content != job.content);
-		earlier.newer = (earlier.keyTakenByOtherWork) ? null : job;
+				&& (earlier.keyLostToOtherWork || earlier.content != job.content || earlier.program != job.program);
+		earlier.newer = (earlier.keyTakenByOtherWork || earlier.keyLostToOtherWork) ? null : job;
+		if (earlier.keyLostToOtherWork && earlier.request.mode().replaces()) {
+			this.overlapping.add(request.identity());
+		}
 	}
 
 	private void makeDue(Job job, Mode mode, long time) {

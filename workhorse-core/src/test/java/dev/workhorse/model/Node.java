@@ -32,7 +32,8 @@ final class Node {
 		Duration retention = Duration.ofMinutes(Retention.MINUTES);
 		WorkhorseBuilder builder = world.store.builder()
 			.manual()
-			.concurrencyKeys((name, payload) -> name.equals(Events.NAME) ? Events.groupOf((int) payload) : null)
+			.concurrencyKeys((name, payload) -> name.equals(Events.NAME) ? Events.groupOf((int) payload)
+					: world.keys.resolvedGroups.get(payload))
 			.workOn(JobOptions.DEFAULT_QUEUE, 0)
 			.lease(Duration.ofMinutes(LEASE_MINUTES))
 			.maxAttempts(Program.DEFAULT_ATTEMPTS)

@@ -52,8 +52,8 @@ final class Recovery {
 	}
 
 	private static boolean hasSuccessor(World world, Job job) {
-		return job.redriven || job.superseded || job.newer != null || job.origin.newer != null || isKeyTaken(world, job)
-				|| (job.origin.parent != null && hasSuccessor(world, job.origin.parent));
+		return job.redriven || job.superseded || job.newer != null || job.origin.newer != null || job.keyLostToOtherWork
+				|| isKeyTaken(world, job) || (job.origin.parent != null && hasSuccessor(world, job.origin.parent));
 	}
 
 	private static boolean isKeyTaken(World world, Job dead) {
@@ -64,8 +64,9 @@ final class Recovery {
 	}
 
 	private static List<Job> newer(World world, Job dead) {
-		return world.jobs((job) -> job.sharesKeyWith(dead) && dead.request.mode().replaces()
-				&& job.request.mode().replaces() && job.content > dead.content);
+		return world
+			.jobs((job) -> job.sharesKeyWith(dead) && !dead.keyLostToOtherWork && !dead.origin.keyLostToOtherWork
+					&& dead.request.mode().replaces() && job.request.mode().replaces() && job.content > dead.content);
 	}
 
 	record Dismiss(String job) implements Step.Call {

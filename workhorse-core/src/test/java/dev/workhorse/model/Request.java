@@ -16,8 +16,9 @@ import dev.workhorse.conductor.InvokeRequest;
  *
  * @param number names the job that the request may create
  * @param content the payload: the request's number, or that of the request it repeats
+ * @param resolved whether the concurrency key comes from the resolver, not from an option
  */
-record Request(int number, Mode mode, Key key, Program program, Options options, int content) {
+record Request(int number, Mode mode, Key key, Program program, Options options, int content, boolean resolved) {
 
 	/** The length of every ttl, window and slot. */
 	static final int WINDOW_MINUTES = 2;
@@ -25,6 +26,22 @@ record Request(int number, Mode mode, Key key, Program program, Options options,
 	static final int MAX_DELAY_MINUTES = 3;
 
 	private static final Duration WINDOW = Duration.ofMinutes(WINDOW_MINUTES);
+
+	Request(int number, Mode mode, Key key, Program program, Options options, int content) {
+		this(number, mode, key, program, options, content, false);
+	}
+
+	/** Whether a job with this request's key is of another customer or type. */
+	boolean isForOtherWorkThan(Job job) {
+		String group = (job.erased) ? null : job.options.group();
+		boolean otherCustomer = this.resolved && group != null && this.options.group() != null
+				&& !group.equals(this.options.group());
+		return otherCustomer || (this.mode != Mode.DEBOUNCE && this.program != job.program);
+	}
+
+	private Options given() {
+		return (this.resolved) ? this.options.inGroup(null) : this.options;
+	}
 
 	/** Requests with equal identities compete for one key. */
 	List<Object> identity() {
@@ -37,23 +54,23 @@ record Request(int number, Mode mode, Key key, Program program, Options options,
 	/** The same request again, with newer content if the mode replaces content. */
 	Request again(int number) {
 		return new Request(number, this.mode, this.key, this.program, this.options,
-				(this.mode.replaces()) ? number : this.content);
+				(this.mode.replaces()) ? number : this.content, this.resolved);
 	}
 
 	Request inQueue(String queue) {
-		return new Request(this.number, this.mode, this.key, this.program, this.options.inQueue(queue), this.content);
+		return new Request(this.number, this.mode, this.key, this.program, this.options.inQueue(queue), this.content,
+				this.resolved);
 	}
 
 	EnqueueRequest forQueue() {
 		String key = this.key.toString();
 		return new EnqueueRequest(this.program.type, this.content, switch (this.mode) {
-			case IDEMPOTENT ->
-				this.options.applyWithDelayTo(EnqueueOptions.idempotency(Idempotency.key(key).ttl(WINDOW)));
-			case WHILE_UNFINISHED -> this.options.applyWithDelayTo(EnqueueOptions.whileUnfinished(key));
-			case THROTTLE -> this.options.applyWithDelayTo(EnqueueOptions.throttle(Throttle.key(key, WINDOW)));
-			case DEBOUNCE -> this.options.applyTo(EnqueueOptions.debounce(debounce(key)));
-			case FOLLOW_UP -> this.options.applyTo(EnqueueOptions.debounce(debounce(key).followUp()));
-			default -> this.options.applyWithDelayTo(EnqueueOptions.defaults());
+			case IDEMPOTENT -> given().applyWithDelayTo(EnqueueOptions.idempotency(Idempotency.key(key).ttl(WINDOW)));
+			case WHILE_UNFINISHED -> given().applyWithDelayTo(EnqueueOptions.whileUnfinished(key));
+			case THROTTLE -> given().applyWithDelayTo(EnqueueOptions.throttle(Throttle.key(key, WINDOW)));
+			case DEBOUNCE -> given().applyTo(EnqueueOptions.debounce(debounce(key).withoutFollowUp()));
+			case FOLLOW_UP -> given().applyTo(EnqueueOptions.debounce(debounce(key)));
+			default -> given().applyWithDelayTo(EnqueueOptions.defaults());
 		});
 	}
 
@@ -67,18 +84,18 @@ record Request(int number, Mode mode, Key key, Program program, Options options,
 	InvokeRequest forConductor() {
 		String key = this.key.toString();
 		return new InvokeRequest(this.program.type, this.content, switch (this.mode) {
-			case DEDUPE -> this.options.applyWithDelayTo(InvokeOptions.dedupeKey(key));
-			case LATEST -> this.options.applyWithDelayTo(InvokeOptions.latest(key));
-			case THROTTLE_SLOT -> this.options.applyWithDelayTo(InvokeOptions.throttle(WINDOW, key));
-			case DEBOUNCE_SLOT -> this.options.applyTo(InvokeOptions.debounce(WINDOW, key));
-			default -> this.options.applyWithDelayTo(InvokeOptions.defaults());
+			case DEDUPE -> given().applyWithDelayTo(InvokeOptions.dedupeKey(key));
+			case LATEST -> given().applyWithDelayTo(InvokeOptions.latest(key));
+			case THROTTLE_SLOT -> given().applyWithDelayTo(InvokeOptions.throttle(WINDOW, key));
+			case DEBOUNCE_SLOT -> given().applyTo(InvokeOptions.debounce(WINDOW, key));
+			default -> given().applyWithDelayTo(InvokeOptions.defaults());
 		});
 	}
 
 	@Override
 	public String toString() {
-		return "j%d: %s%s %s(%d) in %s".formatted(this.number, this.mode, (this.mode.hasKey()) ? " " + this.key : "",
-				this.program.type, this.content, this.options);
+		return "j%d: %s%s %s(%d) in %s%s".formatted(this.number, this.mode, (this.mode.hasKey()) ? " " + this.key : "",
+				this.program.type, this.content, this.options, (this.resolved) ? " by resolver" : "");
 	}
 
 	/** A debounce resets the window of the first key and preserves that of the second. */

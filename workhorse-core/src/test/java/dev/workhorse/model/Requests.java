@@ -57,6 +57,9 @@ final class Requests {
 		}
 
 		Runnable send(World world, Workhorse node) {
+			this.requests.stream()
+				.filter(Request::resolved)
+				.forEach((request) -> world.keys.resolvedGroups.put(request.content(), request.options().group()));
 			try {
 				List<Answer> answers = (this.requests.get(0).mode().usesConductor()) ? invoke(node.conductor())
 						: enqueue(node.queue());
@@ -69,7 +72,11 @@ final class Requests {
 					Violation.expect(world.keys.holder(request), world.jobs.get(ex.existingJobId()),
 							"job in the conflict", request);
 					world.reached((this.requests.size() > 1) ? "conflict in a batch" : "conflict");
+					world.reached(request.mode() + " CONFLICT");
 				};
+			}
+			finally {
+				world.keys.resolvedGroups.clear();
 			}
 		}
 

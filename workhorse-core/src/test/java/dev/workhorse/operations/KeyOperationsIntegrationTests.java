@@ -165,7 +165,8 @@ class KeyOperationsIntegrationTests {
 
 	@Test
 	void timelineTellsWhatHappenedInOrder() {
-		EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset(this.key, Duration.ofMinutes(1)));
+		EnqueueOptions options = EnqueueOptions
+			.debounce(Debounce.reset(this.key, Duration.ofMinutes(1)).withoutFollowUp());
 		UUID job = this.queue.enqueue("type", 1, options);
 		this.queue.enqueue("type", 2, options);
 		this.jobs.release("default", this.key, new Audit("ada", "wrong key"));
@@ -195,7 +196,8 @@ class KeyOperationsIntegrationTests {
 
 	@Test
 	void jobGivenBackDuringItsFirstAttemptCountsAsStarted() {
-		EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset(this.key, Duration.ofMinutes(1)));
+		EnqueueOptions options = EnqueueOptions
+			.debounce(Debounce.reset(this.key, Duration.ofMinutes(1)).withoutFollowUp());
 		UUID job = this.queue.enqueue("type", 1, options);
 		database.jdbc().update("update workhorse.job_run set fence = 1 where job_id = ?", job);
 		assertThat(this.queue.enqueueWithResult("type", 2, options).reason())
@@ -230,7 +232,8 @@ class KeyOperationsIntegrationTests {
 
 	@Test
 	void debouncedKeyOfAnUnstartedJobIsNotPruned() {
-		EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset(this.key, Duration.ofSeconds(1)));
+		EnqueueOptions options = EnqueueOptions
+			.debounce(Debounce.reset(this.key, Duration.ofSeconds(1)).withoutFollowUp());
 		UUID job = this.queue.enqueue("type", 1, options);
 		database.clock().advance(Duration.ofSeconds(2));
 		maintenance().run();

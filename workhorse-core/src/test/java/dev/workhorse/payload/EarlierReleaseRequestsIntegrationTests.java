@@ -31,6 +31,9 @@ import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.StatementCounter;
+import dev.workhorse.workflow.SignalOptions;
+import dev.workhorse.workflow.SignalOutcome;
+import dev.workhorse.workflow.Workflows;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -159,15 +162,61 @@ class EarlierReleaseRequestsIntegrationTests {
 					.enqueueAll(List.of(new EnqueueRequest(this.type, payload, EnqueueOptions.idempotencyKey("batch"))))
 					.get(0)
 					.jobId(),
-				(payload) -> this.conductor.invoke(this.type, payload, InvokeOptions.dedupeKey("k")),
+				(payload) -> this.queue.enqueue(this.type, payload, EnqueueOptions.whileUnfinished("open")),
+				(payload) -> database.builder()
+					.build()
+					.workflows()
+					.enqueueGroup(new EnqueueRequest(this.type, null, EnqueueOptions.idempotencyKey("group")),
+							List.of(new EnqueueRequest(this.type, payload, EnqueueOptions.defaults())))
+					.jobId(),
 				(payload) -> this.conductor.emit(this.type, payload, EmitOptions.dedupeKey("k")));
 		for (Function<Object, UUID> call : calls) {
 			assertThatExceptionOfType(PayloadException.class).isThrownBy(() -> call.apply(new Fluent().id(7)));
 			UUID stored = call.apply(Map.of());
-			assertThatExceptionOfType(PayloadException.class).isThrownBy(() -> call.apply(new Fluent().id(7)));
+			assertThat(call.apply(new Fluent().id(7))).isEqualTo(stored);
 			asEarlierRelease();
 			assertThat(call.apply(new Fluent().id(7))).isEqualTo(stored);
 		}
+	}
+
+	@Test
+	void fluentPayloadDoesNotReplaceThatOfAWaitingJob() {
+		for (InvokeOptions options : List.of(InvokeOptions.dedupeKey("k"), InvokeOptions.latest("l"))) {
+			this.conductor.invoke(this.type, Map.of(), options);
+			assertThatExceptionOfType(PayloadException.class)
+				.isThrownBy(() -> this.conductor.invoke(this.type, new Fluent().id(7), options));
+		}
+	}
+
+	@Test
+	void fluentPayloadRepeatsTheDedupeKeyOfAFinishedJob() {
+		UUID stored = this.conductor.invoke(this.type, Map.of(), InvokeOptions.dedupeKey("k"));
+		Workhorse node = database.builder()
+			.manual()
+			.handler(HandlerDefinition.of(this.type, Map.class, (payload, job) -> null))
+			.build();
+		node.start();
+		try {
+			node.run(stored);
+		}
+		finally {
+			node.stop(Duration.ZERO);
+		}
+		assertThat(this.conductor.invoke(this.type, new Fluent().id(7), InvokeOptions.dedupeKey("k")))
+			.isEqualTo(stored);
+		assertThatExceptionOfType(PayloadException.class)
+			.isThrownBy(() -> this.conductor.invoke(this.type, new Fluent().id(7), InvokeOptions.latest("k")));
+	}
+
+	@Test
+	void fluentSignalIsRefusedUnlessItRepeatsAStoredOne() {
+		UUID job = this.queue.enqueue(this.type, null);
+		Workflows workflows = database.builder().build().workflows();
+		SignalOptions keyed = SignalOptions.idempotencyKey("k");
+		assertThatExceptionOfType(PayloadException.class)
+			.isThrownBy(() -> workflows.signal(job, "go", new Fluent().id(7), keyed));
+		workflows.signal(job, "go", Map.of(), keyed);
+		assertThat(workflows.signal(job, "go", new Fluent().id(7), keyed)).isEqualTo(SignalOutcome.REPLAYED);
 	}
 
 	@Test

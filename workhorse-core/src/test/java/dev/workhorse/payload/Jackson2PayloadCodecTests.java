@@ -21,8 +21,8 @@ class Jackson2PayloadCodecTests {
 	@Test
 	void readsWhatOtherVersionsOfATypeWroteWhateverTheApplicationsMapperDoes() {
 		for (PayloadCodec codec : List.of(new Jackson2PayloadCodec(), new Jackson2PayloadCodec(this.strict))) {
-			assertThat(codec.read("{\"id\":\"A-1\",\"removed\":{\"a\":1}}", Grown.class))
-				.isEqualTo(new Grown("A-1", false, 0, null));
+			assertThat(codec.read("{\"id\":\"A-1\"}", Grown.class)).isEqualTo(new Grown("A-1", false, 0, null));
+			assertThat(codec.read("{\"id\":\"A-1\",\"removed\":{\"a\":1}}", Shrunk.class)).isEqualTo(new Shrunk("A-1"));
 		}
 	}
 
@@ -30,6 +30,9 @@ class Jackson2PayloadCodecTests {
 	void leavesTheApplicationsMapperAsItIs() {
 		new Jackson2PayloadCodec(this.strict);
 		assertThat(this.strict.isEnabled(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)).isTrue();
+	}
+
+	record Shrunk(String id) {
 	}
 
 	record Grown(String id, boolean express, int copies, List<String> lines) {

@@ -67,7 +67,7 @@ class ExplainByStateIntegrationTests {
 					FAILED_OCCURRENCE, HELD_OCCURRENCE, SUPERSEDED_OCCURRENCE ->
 				"accepted";
 		};
-		this.scene.options = EnqueueOptions.debounce(Debounce.reset("key", Scene.MINUTE));
+		this.scene.options = EnqueueOptions.debounce(Debounce.reset("key", Scene.MINUTE).withoutFollowUp());
 		situation.arrange(this.scene);
 		assertForecastAndAnswer(KeyMode.DEBOUNCE, expected);
 	}

@@ -6,7 +6,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.workhorse.ConcurrencyKey;
 import dev.workhorse.ConcurrencyKeyResolver;
+import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.JobKey;
 import dev.workhorse.Queue;
 import dev.workhorse.event.DurableEventListener;
 import dev.workhorse.handler.JobContext;
@@ -21,6 +23,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for the resolver bean, and for the concurrency keys of durable listeners.
@@ -49,6 +52,19 @@ class ConcurrencyKeysIntegrationTests {
 				assertThat(SEEN).filteredOn((line) -> line.startsWith(key)).hasSize(40).isSorted();
 			}
 		}));
+	}
+
+	@Test
+	void eventWhoseKeyAnotherCustomerHoldsIsRefusedInsteadOfIgnored() {
+		this.application.withUserConfiguration(Invoices.class).run((context) -> {
+			context.publishEvent(new Invoiced("acme", "1"));
+			assertThatExceptionOfType(EnqueueIdempotencyConflictException.class)
+				.isThrownBy(() -> context.publishEvent(new Invoiced("globex", "1")))
+				.withMessageContaining("put the tenant into the key");
+			context.publishEvent(new Invoiced("globex", "globex/1"));
+			Polling.await("both invoices").until(() -> context.getBean(Invoices.class).customers.size() == 2);
+			assertThat(context.getBean(Invoices.class).customers).containsExactlyInAnyOrder("acme", "globex");
+		});
 	}
 
 	@Test
@@ -82,6 +98,9 @@ class ConcurrencyKeysIntegrationTests {
 	record Booked(@ConcurrencyKey String customer, int number) {
 	}
 
+	record Invoiced(@ConcurrencyKey String customer, @JobKey String number) {
+	}
+
 	record Transfer(@ConcurrencyKey String from, @ConcurrencyKey String to) {
 	}
 
@@ -107,6 +126,17 @@ class ConcurrencyKeysIntegrationTests {
 		@DurableEventListener(id = "mail", transactional = true)
 		void mail(Booked event, JobContext job) {
 			SEEN.add(job.concurrencyKey() + event.number());
+		}
+
+	}
+
+	static class Invoices {
+
+		private final List<String> customers = new CopyOnWriteArrayList<>();
+
+		@DurableEventListener(id = "invoice")
+		void send(Invoiced event) {
+			this.customers.add(event.customer());
 		}
 
 	}

@@ -11,6 +11,7 @@ import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.internal.view.WorkerNode;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
@@ -68,18 +69,23 @@ public final class TestJobStore {
 	}
 
 	public static Optional<JobDetails> find(BeanFactory context, UUID jobId) {
-		return context.getBean(OperatorJobs.class).find(jobId);
+		return jobs(context).find(jobId);
 	}
 
 	public static WorkerNode awaitNode(BeanFactory context) {
-		OperatorJobs jobs = context.getBean(OperatorJobs.class);
+		OperatorJobs jobs = jobs(context);
 		return Polling.await("a node")
 			.until(jobs::workers, (nodes) -> nodes.stream().anyMatch(WorkerNode::alive))
 			.get(0);
 	}
 
+	// A lazy bean is known only by its declared type.
+	private static OperatorJobs jobs(BeanFactory context) {
+		return (OperatorJobs) context.getBean(Jobs.class);
+	}
+
 	private static JobDetails await(BeanFactory context, UUID jobId, Function<JobDetails, Boolean> accepted) {
-		OperatorJobs jobs = context.getBean(OperatorJobs.class);
+		OperatorJobs jobs = jobs(context);
 		return Polling.await("the state of job " + jobId).until(() -> jobs.find(jobId).orElseThrow(), accepted::apply);
 	}
 

@@ -24,7 +24,6 @@ import dev.workhorse.EnqueueOutcome;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.EnqueueResult;
 import dev.workhorse.Queue;
-import dev.workhorse.autoconfigure.internal.PropertyWarnings;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.internal.loop.HandlerInterrupts;
 import dev.workhorse.testsupport.Polling;
@@ -88,15 +87,12 @@ class VirtualThreadsIntegrationTests {
 	}
 
 	@Test
-	void propertyGivesHandlersVirtualThreadsOrSaysThatJavaLacksThem() {
+	void propertyGivesHandlersVirtualThreadsIfJavaHasThem() {
 		boolean available = Runtime.version().feature() >= 21;
 		application(false).withPropertyValues("workhorse.worker.virtual-threads=true").run((context) -> {
 			UUID id = context.getBean(Queue.class).enqueue("thread", null);
 			assertThat(TestJobStore.awaitFinished(context, id).result())
 				.isEqualTo((available) ? "\"VirtualThread\"" : "\"Thread\"");
-			assertThat(context.getBean(PropertyWarnings.class).messages())
-				.filteredOn((message) -> message.contains("Virtual threads need Java 21"))
-				.hasSize((available) ? 0 : 1);
 		});
 	}
 

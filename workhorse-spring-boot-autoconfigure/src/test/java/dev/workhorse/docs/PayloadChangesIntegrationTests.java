@@ -64,21 +64,26 @@ class PayloadChangesIntegrationTests {
 
 	@Test
 	void addedPropertiesAreEmptyAndRemovedOnesAreIgnored() {
-		assertThat(read(Added.class)).containsOnly(new Added(4711, null, 0, false));
+		assertThat(read(Added.class)).containsOnly(new Added(4711, "Main Street 1", 3, "FAST", null, 0, false));
+		assertThat(read(Original.class)).containsOnly(new Original(4711, "Main Street 1"));
 	}
 
 	@Test
-	void renamedPropertyIsEmptyUnlessItsOldNameIsAnAlias() {
-		assertThat(read(Renamed.class)).containsOnly(new Renamed(4711, null));
+	void renamedPropertyFailsTheAttemptUnlessItsOldNameIsAnAlias() {
+		assertThat(codecs()).allSatisfy((codec) -> assertThatExceptionOfType(PayloadException.class)
+			.isThrownBy(() -> codec.read(STORED, Renamed.class))
+			.withMessageContaining("@JsonAlias"));
 		assertThat(read(SecondDeployment.class)).containsOnly(new SecondDeployment(4711, "Main Street 1"));
-		assertThat(read(ShipOrder.class)).containsOnly(new ShipOrder(4711, "Main Street 1", null));
+		assertThat(codecs()).allSatisfy(
+				(codec) -> assertThat(codec.read(codec.write(new Original(4711, "Main Street 1")), ShipOrder.class))
+					.isEqualTo(new ShipOrder(4711, "Main Street 1", null)));
 	}
 
 	@Test
 	void oldNodeReadsARenamedPropertyOnlyIfItHasTheAlias() {
 		for (PayloadCodec codec : codecs()) {
 			String renamed = codec.write(new SecondDeployment(1, "Main Street 1"));
-			assertThat(codec.read(renamed, Original.class)).isEqualTo(new Original(1, null));
+			assertThatExceptionOfType(PayloadException.class).isThrownBy(() -> codec.read(renamed, Original.class));
 			assertThat(codec.read(renamed, FirstDeployment.class)).isEqualTo(new FirstDeployment(1, "Main Street 1"));
 		}
 	}
@@ -146,7 +151,8 @@ class PayloadChangesIntegrationTests {
 
 	}
 
-	record Added(long orderId, @Nullable String carrier, int parcels, boolean insured) {
+	record Added(long orderId, String address, int weight, String speed, @Nullable String carrier, int parcels,
+			boolean insured) {
 
 	}
 

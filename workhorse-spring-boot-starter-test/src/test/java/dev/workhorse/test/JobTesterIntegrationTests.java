@@ -3,6 +3,9 @@ package dev.workhorse.test;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.Month;
+import java.time.ZonedDateTime;
+import java.util.List;
 import java.util.UUID;
 
 import dev.workhorse.Debounce;
@@ -233,6 +236,18 @@ class JobTesterIntegrationTests {
 		assertThat(this.jobs).hasEnqueued("other")
 			.withPayload(new Shop.Remind(1, new BigDecimal("2.5")))
 			.withPayloadAt("/invoiceId", 1);
+	}
+
+	@Test
+	void payloadIsFoundInItsFullerForm() {
+		ZonedDateTime time = ZonedDateTime.parse("2027-01-01T00:30+01:00[Europe/Berlin]");
+		this.queue.enqueue("other", List.of(time, Month.MARCH));
+		assertThat(this.jobs).hasEnqueued("other")
+			.withPayload(List.of(time, Month.MARCH))
+			.withPayloadAt("/0", time)
+			.withPayloadAt("/1", Month.MARCH);
+		assertThatExceptionOfType(AssertionError.class)
+			.isThrownBy(() -> assertThat(this.jobs).hasEnqueued("other").withPayloadAt("/0", time.plusHours(1)));
 	}
 
 }

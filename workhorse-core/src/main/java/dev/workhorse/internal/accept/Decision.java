@@ -33,6 +33,11 @@ record Decision(RequestOutcome outcome, UUID jobId, @Nullable Long dueMillis, @N
 		this(outcome, jobId, dueMillis, null, null, false, false, null);
 	}
 
+	static Decision conflict(Conflict conflict, @Nullable String advice) {
+		return new Decision(RequestOutcome.CONFLICT, conflict.existingJobId(), null, null, null, false, false,
+				new Refusal(conflict, advice));
+	}
+
 	Decision asDroppedForErasedJob() {
 		return new Decision(this.outcome, this.jobId, null, null, this.reason, false, true, null);
 	}

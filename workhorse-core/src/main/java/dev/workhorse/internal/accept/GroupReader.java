@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -19,6 +20,8 @@ import dev.workhorse.internal.job.SetDigest;
 import dev.workhorse.internal.key.KeyDigest;
 import dev.workhorse.payload.PayloadException;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Validates a group of jobs before any SQL runs: its members, and the callback job that
@@ -40,6 +43,12 @@ final class GroupReader {
 
 	private final GroupSize size = new GroupSize();
 
+	/**
+	 * Asked only if a payload would be refused, which an earlier release may have
+	 * accepted.
+	 */
+	private BooleanSupplier isRepeat = () -> false;
+
 	GroupReader(RequestReader reader) {
 		this.requestReader = reader;
 	}
@@ -55,6 +64,7 @@ final class GroupReader {
 					"%,d".formatted(members.size()));
 		}
 		boolean callbackHasKey = callback.options().key(callback.type(), callback.payload()) != null;
+		this.isRepeat = SingletonSupplier.of(() -> callbackHasKey && isHeld(callback))::obtain;
 		SetDigest digest = new SetDigest();
 		List<JobRequest> requests = new ArrayList<>(members.size() + 1);
 		for (EnqueueRequest member : members) {
@@ -74,6 +84,12 @@ final class GroupReader {
 		return requests;
 	}
 
+	private boolean isHeld(EnqueueRequest callback) {
+		JobRequest request = this.requestReader.read(callback.type(), callback.payload(), callback.options(),
+				UnaryOperator.identity(), () -> true);
+		return this.requestReader.isHeld(request.key());
+	}
+
 	private JobRequest read(String name, @Nullable EnqueueRequest request, UnaryOperator<RunOptions> options) {
 		if (request == null) {
 			throw new InvalidRequestException(name, "a request", "null");
@@ -82,7 +98,8 @@ final class GroupReader {
 			throw new InvalidRequestException(name + ".options", "without a key, idempotent or throttled", "debounced");
 		}
 		try {
-			return this.requestReader.read(request.type(), request.payload(), request.options(), options);
+			return this.requestReader.read(request.type(), request.payload(), request.options(), options,
+					this.isRepeat);
 		}
 		catch (InvalidRequestException ex) {
 			throw new InvalidRequestException(name + "." + ex.field(), ex.bound(), ex.found());

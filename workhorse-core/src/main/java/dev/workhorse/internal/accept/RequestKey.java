@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.UUID;
 
 import dev.workhorse.EnqueueKey;
+import dev.workhorse.internal.job.JobDefinition;
 import dev.workhorse.internal.key.KeyDigest;
 import dev.workhorse.internal.key.StoredKeyModes;
 import dev.workhorse.observation.RequestMode;
@@ -20,8 +21,21 @@ import org.jspecify.annotations.Nullable;
  * @param timing how long the key stays reserved, and when a debounced job runs
  * @param followUp whether to queue a new job behind a job of the same key that has
  * already started
+ * @param required the work that the key's job must be for
  */
-record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, Timing timing, boolean followUp) {
+record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, Timing timing, boolean followUp,
+		RequiredWork required) {
+
+	RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, Timing timing, boolean followUp) {
+		this(digest, mode, key, timing, followUp, RequiredWork.ANY);
+	}
+
+	/**
+	 * Return a copy that requires the work of the request for the given job.
+	 */
+	RequestKey requiringWorkOf(JobDefinition job) {
+		return new RequestKey(this.digest, this.mode, this.key, this.timing, this.followUp, RequiredWork.of(job, this));
+	}
 
 	/**
 	 * Whether this is an idempotency key without a ttl, which stays reserved until its
@@ -89,17 +103,19 @@ record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, 
 	}
 
 	RequestKey withoutSecretTag() {
-		return new RequestKey(this.digest.withoutSecretTag(), this.mode, this.key, this.timing, this.followUp);
+		return new RequestKey(this.digest.withoutSecretTag(), this.mode, this.key, this.timing, this.followUp,
+				this.required);
 	}
 
 	/**
 	 * Merge this key with the equal key of an earlier request in the same batch.
 	 */
-	RequestKey mergedWith(RequestKey earlier) {
+	RequestKey mergedWith(RequestKey earlier, JobDefinition earlierJob) {
 		Timing timing = (this.timing.preserve()) ? earlier.timing : this.timing;
 		// Both requests share one job, so it gets the followUp option (queue behind a
 		// started job of the same key) if either request has that option.
-		return new RequestKey(this.digest, this.mode, this.key, timing, this.followUp || earlier.followUp);
+		return new RequestKey(this.digest, this.mode, this.key, timing, this.followUp || earlier.followUp,
+				earlier.required.followedBy(this.required, earlierJob));
 	}
 
 	/**

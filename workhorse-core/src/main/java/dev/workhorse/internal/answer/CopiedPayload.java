@@ -11,6 +11,7 @@ import dev.workhorse.InvalidRequestException;
 import dev.workhorse.internal.answer.CopiedPart.Place;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadException;
+import dev.workhorse.payload.internal.UnreadMembersException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,12 +98,22 @@ public final class CopiedPayload {
 	 * @throws InvalidRequestException if the JSON does not fit the schema
 	 */
 	public @Nullable DiscardReason findProblem() {
-		PayloadException unreadable = this.sent.failure();
-		PayloadException failure = (unreadable != null) ? checkUnreadable(unreadable) : checkEdits();
+		PayloadException failure = findFailure();
 		if (failure != null) {
 			return this.answers.reasonForUnreadablePayload(this.type, failure);
 		}
 		return (value() == null && this.root.isUnedited()) ? null : this.answers.findProblemOfValue(value(), this.type);
+	}
+
+	private @Nullable PayloadException findFailure() {
+		PayloadException unreadable = this.sent.failure();
+		if (unreadable != null && !(unreadable instanceof UnreadMembersException)) {
+			return checkUnreadable(unreadable);
+		}
+		// A misspelled edit looks like a rename, but the check of the edits finds its
+		// place.
+		PayloadException mistake = checkEdits();
+		return (mistake != null) ? mistake : unreadable;
 	}
 
 	// Prefer the schema's message, which says what is expected, but never blame a stored
@@ -164,7 +175,7 @@ public final class CopiedPayload {
 	 * JSON as a handler reads it.
 	 *
 	 * @param json the JSON text
-	 * @param value the handler's payload
+	 * @param value the handler's payload, which may be incomplete if there is a failure
 	 * @param failure why the JSON cannot be read
 	 * @param written the JSON of the value, or a missing node if it has none
 	 */
@@ -174,6 +185,9 @@ public final class CopiedPayload {
 			try {
 				Object value = codec.readInOrder(json, type);
 				return new Reading(json, value, null, write(codec, value));
+			}
+			catch (UnreadMembersException ex) {
+				return new Reading(json, ex.incompleteValue(), ex, write(codec, ex.incompleteValue()));
 			}
 			catch (PayloadException ex) {
 				return new Reading(json, null, ex, MissingNode.getInstance());

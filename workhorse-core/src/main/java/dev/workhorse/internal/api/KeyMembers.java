@@ -8,6 +8,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.TypeVariable;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -21,6 +22,7 @@ import dev.workhorse.JobKey;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.GenericTypeResolver;
+import org.springframework.core.KotlinDetector;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
@@ -105,6 +107,36 @@ final class KeyMembers {
 		}
 	}
 
+	/**
+	 * Find the members of subclasses that take the place of a field: fields that hide it,
+	 * and the getters of Kotlin's {@code override val}.
+	 */
+	private List<Member> overridesOf(Field field) {
+		Class<?> declaring = field.getDeclaringClass();
+		List<Member> overrides = new ArrayList<>();
+		if (declaring == this.type) {
+			return overrides;
+		}
+		ReflectionUtils.doWithFields(this.type, (other) -> overrides.add(accessible(other)),
+				(other) -> isBelow(other, declaring) && other.getName().equals(field.getName())
+						&& isKeyType(ClassUtils.resolvePrimitiveIfNecessary(other.getType())));
+		if (KotlinDetector.isKotlinType(declaring)) {
+			ReflectionUtils.doWithMethods(this.type, (method) -> overrides.add(accessible(method)),
+					(method) -> isBelow(method, declaring) && method.getParameterCount() == 0
+							&& property(method).equals(field.getName()));
+		}
+		return overrides;
+	}
+
+	private static boolean isBelow(Member member, Class<?> superclass) {
+		return !Modifier.isStatic(member.getModifiers()) && !member.getDeclaringClass().isAssignableFrom(superclass);
+	}
+
+	private static <M extends AccessibleObject & Member> M accessible(M member) {
+		member.setAccessible(true);
+		return member;
+	}
+
 	private Method getter(Field field) {
 		String capitalized = StringUtils.capitalize(field.getName());
 		for (String name : List.of("get" + capitalized, "is" + capitalized, field.getName())) {
@@ -137,10 +169,10 @@ final class KeyMembers {
 			throw new InvalidRequestException(describeAnnotatedMember(member),
 					"a string, integer, boolean, enum, UUID or java.time value", valueType.getName());
 		}
-		member.setAccessible(true);
+		List<Member> overrides = (member instanceof Field field) ? overridesOf(field) : List.of();
 		// A record component is found both as a field and as a method; the map keeps it
 		// once.
-		this.parts.put(property, new KeyPart(describeAnnotatedMember(member), member));
+		this.parts.put(property, new KeyPart(describeAnnotatedMember(member), accessible(member), overrides));
 	}
 
 	private String describeAnnotatedMember(Member member) {
@@ -163,12 +195,31 @@ final class KeyMembers {
 	 *
 	 * @param location the class and name of the member, for error messages
 	 * @param member the field or method that supplies the value
+	 * @param overrides the members of subclasses that take the place of that field
 	 */
-	record KeyPart(String location, Member member) {
+	record KeyPart(String location, Member member, List<Member> overrides) {
 
+		/**
+		 * Read the value. If a subclass has another one, the payload is refused, because
+		 * stored keys were made from the field.
+		 */
 		@Nullable String read(Object payload) {
-			Object value = (this.member instanceof Field field) ? ReflectionUtils.getField(field, payload)
-					: ReflectionUtils.invokeMethod((Method) this.member, payload);
+			String text = read(this.member, payload);
+			for (Member override : this.overrides) {
+				String other = read(override, payload);
+				if (text != null && other != null && !text.equals(other)) {
+					throw new InvalidRequestException(this.location,
+							"one value (annotate the getter instead of the field; in Kotlin, with @get:)",
+							"another in " + override.getDeclaringClass().getName() + "." + override.getName());
+				}
+				text = (text != null) ? text : other;
+			}
+			return text;
+		}
+
+		private static @Nullable String read(Member member, Object payload) {
+			Object value = (member instanceof Field field) ? ReflectionUtils.getField(field, payload)
+					: ReflectionUtils.invokeMethod((Method) member, payload);
 			if (value == null) {
 				return null;
 			}

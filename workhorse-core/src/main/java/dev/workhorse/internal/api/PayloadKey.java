@@ -9,8 +9,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.JobKey;
 import dev.workhorse.internal.api.KeyMembers.KeyPart;
-import dev.workhorse.internal.setup.SetupWarning;
-import dev.workhorse.internal.setup.SetupWarnings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,13 +24,12 @@ final class PayloadKey {
 		KeyMembers members = new KeyMembers(JobKey.class, type, supertypes);
 		this.parts = members.parts();
 		if (!members.ignoredMethods().isEmpty()) {
-			// The class has @JobKey members of its own, so ignore those of its
-			// interfaces: adding them would compute keys that no longer match the stored
-			// ones.
-			SetupWarnings.shared()
-				.report(SetupWarning.INHERITED_JOB_KEY,
-						"{} declares its own @JobKey, so {} is not part of its key. To include it, annotate it in the class, too",
-						type.getName(), members.ignoredMethods());
+			// Adding them would change stored keys, and ignoring them would merge
+			// requests.
+			throw new InvalidRequestException("@JobKey of " + type.getName(),
+					"all in the class or all in its interfaces (to keep stored keys, remove it from the interface; "
+							+ "to make that member a part of the key, annotate it in the class, too)",
+					"also on the interface's " + members.ignoredMethods());
 		}
 	}
 

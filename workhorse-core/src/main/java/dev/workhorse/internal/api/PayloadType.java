@@ -11,8 +11,6 @@ import dev.workhorse.Idempotency;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.JobKey;
 import dev.workhorse.JobType;
-import dev.workhorse.internal.setup.SetupWarning;
-import dev.workhorse.internal.setup.SetupWarnings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,11 +84,9 @@ public final class PayloadType {
 		this.ttl = (ttl != null && this.ttlWithPlaceholder == null) ? parseTtl(ttl) : null;
 		this.keyWhileUnfinished = readKeyWhileUnfinished(type, candidates);
 		if (this.jobType != null && hasPlaceholder(this.jobType)) {
-			SetupWarnings.shared()
-				.report(SetupWarning.LITERAL_PLACEHOLDER,
-						"The name '{}' in @JobType on {} is used as written. To configure a job type, "
-								+ "name it in @JobHandler and pass it to enqueue",
-						this.jobType, type.getName());
+			throw new InvalidRequestException("@JobType of " + type.getName(),
+					"a name without ${ or #{ (to configure a job type, name it in @JobHandler and pass it to enqueue)",
+					"'" + this.jobType + "'");
 		}
 		this.key = new PayloadKey(type, hierarchy);
 		this.earlierReleaseProxyKey = (KeyMembers.isProxy(hierarchy)) ? new PayloadKey(type, Set.of()) : null;

@@ -26,18 +26,20 @@ import org.jspecify.annotations.Nullable;
  * @param live whether the child has not ended yet
  * @param result its result as JSON text
  * @param resultBytes the size of its result, even if that was not loaded
+ * @param lost the member that its result has lost, {@code null} for none
  * @param awaited whether its parent has waited for it before
  * @param until when the earlier wait times out, {@code null} for no limit
  * @param late whether the child did not end before the timeout
  */
-record AwaitedChild(Child child, boolean live, @Nullable String result, long resultBytes, boolean awaited,
-		@Nullable Instant until, boolean late) {
+record AwaitedChild(Child child, boolean live, @Nullable String result, long resultBytes, @Nullable String lost,
+		boolean awaited, @Nullable Instant until, boolean late) {
 
 	static AwaitedChild read(ResultSet row, int index) throws SQLException {
 		Child child = new Child(row.getString("name"), row.getObject("child_id", UUID.class), row.getString("state"),
 				row.getString("error_type"), row.getString("error_message"));
 		return new AwaitedChild(child, row.getBoolean("live"), row.getString("result"), row.getLong("result_bytes"),
-				row.getBoolean("awaited"), SqlValues.instantOrNull(row, "until"), row.getBoolean("late"));
+				row.getString("lost"), row.getBoolean("awaited"), SqlValues.instantOrNull(row, "until"),
+				row.getBoolean("late"));
 	}
 
 	boolean isErased() {

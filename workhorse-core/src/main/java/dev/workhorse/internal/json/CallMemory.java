@@ -1,6 +1,7 @@
 package dev.workhorse.internal.json;
 
 import java.time.Duration;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -27,10 +28,14 @@ public final class CallMemory {
 	 */
 	private static final int MAX_UNRESERVED_CHARACTERS = 64 * 1024;
 
+	private static final int MAX_UNRESERVED_READ_BACK_CHARACTERS = 16 * 1024;
+
 	private static final CallMemory SHARED = new CallMemory(HeapShare.MAX_CONCURRENT_CALL_CHARACTERS,
 			Duration.ofSeconds(2), Duration.ofSeconds(30));
 
 	private static final ThreadLocal<@Nullable Call> CURRENT_CALL = new ThreadLocal<>();
+
+	private static final Semaphore READ_BACK_CHARACTERS = new Semaphore(HeapShare.MAX_READ_BACK_CHARACTERS, true);
 
 	private final ReentrantLock lock = new ReentrantLock(true);
 
@@ -96,6 +101,25 @@ public final class CallMemory {
 		Call call = CURRENT_CALL.get();
 		if (call != null) {
 			call.add(characters);
+		}
+	}
+
+	/**
+	 * Read JSON back once there is room for its copy. Copies have a budget of their own,
+	 * which also covers steps and results. They are dropped before any statement runs, so
+	 * this wait needs no timeout.
+	 */
+	static <T> T readBack(int characters, Supplier<T> work) {
+		if (characters <= MAX_UNRESERVED_READ_BACK_CHARACTERS) {
+			return work.get();
+		}
+		int share = Math.min(characters, HeapShare.MAX_READ_BACK_CHARACTERS);
+		READ_BACK_CHARACTERS.acquireUninterruptibly(share);
+		try {
+			return work.get();
+		}
+		finally {
+			READ_BACK_CHARACTERS.release(share);
 		}
 	}
 

@@ -2,7 +2,9 @@ package dev.workhorse.internal.json;
 
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.util.Arrays;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +32,24 @@ public final class MemberOrder {
 	public static boolean isVisibleIn(Type type) {
 		return ORDER_VISIBLE_BY_TYPE.computeIfAbsent(type,
 				(key) -> mayExposeMemberOrder(ResolvableType.forType(key), new HashSet<>()));
+	}
+
+	/**
+	 * Whether a type is, or has elements of, a map that keeps the order of its
+	 * insertions. PostgreSQL sorts the members of a JSON object.
+	 */
+	static boolean isPromisedBy(Type type) {
+		return promisesOrder(ResolvableType.forType(type), new HashSet<>());
+	}
+
+	private static boolean promisesOrder(ResolvableType type, Set<Type> visited) {
+		Class<?> raw = type.resolve();
+		if (raw == null || !visited.add(type.getType())) {
+			return false;
+		}
+		return LinkedHashMap.class.isAssignableFrom(raw) || raw.getName().equals("java.util.SequencedMap")
+				|| promisesOrder(type.getComponentType(), visited)
+				|| Arrays.stream(type.getGenerics()).anyMatch((argument) -> promisesOrder(argument, visited));
 	}
 
 	private static boolean mayExposeMemberOrder(ResolvableType type, Set<Type> visited) {

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.internal.api.Labeled;
+import dev.workhorse.internal.json.ChangedResult;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.Queries;
 import dev.workhorse.operations.JobState;
@@ -122,12 +123,14 @@ public final class LinkQueries {
 		String state = row.getString("state");
 		String listed = row.getString("result");
 		boolean hasResult = row.getBoolean("has_result");
+		String lost = row.getString("lost");
+		Function<Class<?>, @Nullable Object> reader = (type) -> {
+			ChangedResult.refuse(jobId, lost, type);
+			return (hasResult) ? this.codec.read((listed != null) ? listed : fetchResult(queries, jobId), type) : null;
+		};
 		return new LinkedJobAtPosition(row.getObject("position"),
 				new ListedLink(jobId, Labeled.of(LinkKind.class, row.getString("kind")), row.getString("type"),
-						(state.equals("removed")) ? null : JobState.of(state), row.getString("error"),
-						(type) -> (hasResult)
-								? this.codec.read((listed != null) ? listed : fetchResult(queries, jobId), type)
-								: null));
+						(state.equals("removed")) ? null : JobState.of(state), row.getString("error"), reader));
 	}
 
 	private static String fetchResult(Queries queries, UUID jobId) {

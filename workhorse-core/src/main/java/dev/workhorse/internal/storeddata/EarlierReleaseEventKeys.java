@@ -43,9 +43,14 @@ public final class EarlierReleaseEventKeys {
 	}
 
 	/**
-	 * Return whether an event that an earlier release stored owns the key.
+	 * Return whether an event holds the key. An earlier release may have accepted a
+	 * payload that is refused now, and its repeats are still answered.
 	 */
-	public boolean isOwnedByEarlierEvent(EnqueueKey key) {
+	public boolean isHeld(EnqueueKey key) {
+		return !findWhetherOwnersAreEarlier(key).isEmpty();
+	}
+
+	private boolean isOwnedByEarlierEvent(EnqueueKey key) {
 		return this.hasher.mayHaveEarlierReleaseKeys() && findWhetherOwnersAreEarlier(key).contains(true);
 	}
 

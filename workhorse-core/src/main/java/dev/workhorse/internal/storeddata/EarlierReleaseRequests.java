@@ -26,12 +26,15 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 /**
  * Keeps requests compatible with the keys and payloads that earlier releases stored, so
  * that repeats are still recognized after an upgrade. In a schema that no earlier release
- * has used, this class does nothing.
+ * has used, this class changes no request.
  */
 public final class EarlierReleaseRequests {
 
 	private static final SqlStatement FIND_JOB_HOLDER = SqlStatement.load(EarlierReleaseRequests.class,
 			"find-job-holder.sql");
+
+	private static final SqlStatement FIND_ANSWERING_JOB = SqlStatement.load(EarlierReleaseRequests.class,
+			"find-answering-job.sql");
 
 	private final CallerTransaction transaction;
 
@@ -120,10 +123,14 @@ public final class EarlierReleaseRequests {
 	}
 
 	/**
-	 * Return whether an earlier release stored the key with an empty payload.
+	 * Return whether a job holds the key, so that a request with it gives no handler its
+	 * payload. An earlier release may have accepted its request with a payload that is
+	 * refused now, and its repeats are still answered.
 	 */
-	public boolean isStoredWithEmptyPayload(KeyDigest key) {
-		return this.hasher.mayHaveEarlierReleaseKeys() && "{}".equals(payloadStoredByEarlierRelease(key));
+	public boolean isHeld(KeyDigest key) {
+		return !this.transaction
+			.query(FIND_ANSWERING_JOB, new MapSqlParameterSource("key_hash", key.bytes()), (row, index) -> true)
+			.isEmpty();
 	}
 
 	private @Nullable String payloadStoredByEarlierRelease(KeyDigest key) {

@@ -1,29 +1,19 @@
 package dev.workhorse.internal.storeddata;
 
-import java.io.IOException;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Set;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.Module;
-import com.fasterxml.jackson.databind.deser.BeanDeserializerBase;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerBuilder;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
-import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.util.NameTransformer;
-import com.fasterxml.jackson.databind.util.TokenBuffer;
-import dev.workhorse.payload.internal.Jackson2Members;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,9 +34,10 @@ public final class Jackson2AlternateNameHandler extends DeserializationProblemHa
 
 	/**
 	 * Return a module that reports unknown properties to this handler even for classes
-	 * that are annotated to ignore them.
+	 * that are annotated to ignore them, and tells the matcher which properties each
+	 * class declares.
 	 */
-	public static Module unknownPropertyReportingModule() {
+	public Module unknownPropertyReportingModule() {
 		return new SimpleModule("workhorse-unknown-properties").setDeserializerModifier(new BeanDeserializerModifier() {
 
 			@Override
@@ -59,45 +50,18 @@ public final class Jackson2AlternateNameHandler extends DeserializationProblemHa
 						&& config.getProblemHandlers().next() == null) {
 					builder.setIgnoreUnknownProperties(false);
 				}
+				Set<String> declared = new HashSet<>();
+				bean.findProperties().forEach((property) -> declared.add(property.getName()));
+				if (builder.getBuildMethod() != null) {
+					config.introspect(builder.getBuildMethod().getType())
+						.findProperties()
+						.forEach((property) -> declared.add(property.getName()));
+				}
+				Jackson2AlternateNameHandler.this.nameMatcher.recordDeclared(bean.getBeanClass(), declared);
 				return builder;
 			}
 
 		});
-	}
-
-	/**
-	 * Return a module that renames stored properties with
-	 * {@link PropertyNameMatcher#renameToKnownNames}, for the mapper that reads the JSON
-	 * a second time.
-	 */
-	public Module propertyRenamingModule() {
-		return new SimpleModule("workhorse-respeller").setDeserializerModifier(new BeanDeserializerModifier() {
-
-			@Override
-			public JsonDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription bean,
-					JsonDeserializer<?> deserializer) {
-				return (deserializer instanceof BeanDeserializerBase plain
-						&& Jackson2Members.hasFixedMembers(plain, bean) && plain.properties().hasNext())
-								? new PropertyRenamingDeserializer(plain, knownNamesOf(config, bean, plain))
-								: deserializer;
-			}
-
-		});
-	}
-
-	private static KnownNames knownNamesOf(DeserializationConfig config, BeanDescription bean,
-			BeanDeserializerBase plain) {
-		Set<String> others = new HashSet<>();
-		bean.findProperties().forEach((property) -> others.add(property.getName()));
-		others.addAll(bean.getIgnoredPropertyNames());
-		JsonIgnoreProperties.Value ignored = config.getDefaultPropertyIgnorals(bean.getBeanClass(),
-				bean.getClassInfo());
-		if (ignored != null) {
-			others.addAll(ignored.getIgnored());
-		}
-		plain.properties()
-			.forEachRemaining((each) -> each.findAliases(config).forEach((alias) -> others.add(alias.getSimpleName())));
-		return KnownNames.of(plain.handledType(), plain.getKnownPropertyNames(), others);
 	}
 
 	@Override
@@ -120,56 +84,6 @@ public final class Jackson2AlternateNameHandler extends DeserializationProblemHa
 		Class<?> type = (bean instanceof Class<?> declared) ? declared : bean.getClass();
 		this.nameMatcher.recordUnknown(type, name, deserializer::getKnownPropertyNames);
 		return false;
-	}
-
-	private final class PropertyRenamingDeserializer extends DelegatingDeserializer {
-
-		private final KnownNames names;
-
-		PropertyRenamingDeserializer(JsonDeserializer<?> plain, KnownNames names) {
-			super(plain);
-			this.names = names;
-		}
-
-		@Override
-		protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> plain) {
-			return new PropertyRenamingDeserializer(plain, this.names);
-		}
-
-		// Do not rename for @JsonUnwrapped, because an unwrapped object also receives the
-		// properties of the enclosing object.
-		@Override
-		@SuppressWarnings("unchecked")
-		public JsonDeserializer<Object> unwrappingDeserializer(NameTransformer names) {
-			return (JsonDeserializer<Object>) getDelegatee().unwrappingDeserializer(names);
-		}
-
-		@Override
-		public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
-			// After a polymorphic type id, the parser is already inside the object.
-			boolean within = parser.hasToken(JsonToken.FIELD_NAME);
-			if (!within && !parser.hasToken(JsonToken.START_OBJECT)) {
-				return super.deserialize(parser, context);
-			}
-			Map<String, TokenBuffer> members = new LinkedHashMap<>();
-			String name = (within) ? parser.currentName() : parser.nextFieldName();
-			while (name != null) {
-				parser.nextToken();
-				members.put(name, context.bufferAsCopyOfValue(parser));
-				name = parser.nextFieldName();
-			}
-			Jackson2AlternateNameHandler.this.nameMatcher.renameToKnownNames(this.names, members);
-			try (TokenBuffer object = context.bufferForInputBuffering(parser)) {
-				object.writeStartObject();
-				for (Map.Entry<String, TokenBuffer> member : members.entrySet()) {
-					object.writeFieldName(member.getKey());
-					object.append(member.getValue());
-				}
-				object.writeEndObject();
-				return super.deserialize(object.asParserOnFirstToken(), context);
-			}
-		}
-
 	}
 
 }

@@ -28,7 +28,7 @@ public record KnownNames(Class<?> type, Set<String> all, Map<String, List<String
 		return this.readByNormalizedName.getOrDefault(normalize(stored), List.of());
 	}
 
-	private static String normalize(String name) {
+	static String normalize(String name) {
 		return name.replace("_", "").replace("-", "").replace(".", "").toLowerCase(Locale.ROOT);
 	}
 

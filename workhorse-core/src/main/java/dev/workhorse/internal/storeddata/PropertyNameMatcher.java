@@ -7,77 +7,80 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import dev.workhorse.internal.api.PrintableText;
-import dev.workhorse.internal.setup.SetupWarning;
-import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.payload.PayloadException;
 import dev.workhorse.payload.internal.CodecLog;
+import dev.workhorse.payload.internal.UnreadMembersException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a stored property into a class's property whose name differs only in case and
- * separators, such as {@code user_id} into {@code userId}. Jackson reports an unknown
- * property only after it has created the object. Affected JSON is therefore read a second
- * time, by a mapper that calls {@link #renameToKnownNames}.
+ * Matches the properties of stored JSON with those of a class. A stored property is read
+ * into one whose name differs only in case and separators, such as {@code user_id} into
+ * {@code userId}. One that stays unread is refused if the class may need it, see
+ * {@link ClassMembers}.
+ * <p>
+ * Jackson reports an unknown property only after it has created the object, and an absent
+ * one never. Affected JSON is therefore read a second time, by a mapper that shows each
+ * object to {@link #renameToKnownNames} and {@link #checkMembers}.
  */
 public final class PropertyNameMatcher {
 
 	private static final Pattern PREFIX_CHARACTER = Pattern.compile("[_.-]");
 
-	/**
-	 * The max number of unknown names that are remembered per class, because stored JSON
-	 * can have any number of names.
-	 */
-	private static final int MAX_UNKNOWN_NAMES_PER_CLASS = 100;
-
-	private static final int MAX_NAMES_IN_WARNING = 10;
-
 	private final CodecLog log = new CodecLog();
 
-	private final SetupWarnings warnings = SetupWarnings.shared();
+	private final Function<Object, String> writer;
 
-	private final Map<Class<?>, UnknownNames> unknownNamesByClass = new ConcurrentHashMap<>();
+	private final Map<Class<?>, KnownNames> readNamesByClass = new ConcurrentHashMap<>();
+
+	private final Map<Class<?>, Set<String>> declaredNamesByClass = new ConcurrentHashMap<>();
 
 	@SuppressWarnings("ThreadLocalUsage")
 	private final ThreadLocal<@Nullable ReadAttempt> currentReadAttempt = new ThreadLocal<>();
 
 	/**
+	 * Create a matcher for one codec.
+	 * @param writer writes a value as that codec does
+	 */
+	public PropertyNameMatcher(Function<Object, String> writer) {
+		this.writer = writer;
+	}
+
+	/**
 	 * Read JSON normally, and read it again with renamed properties if it has unknown
 	 * properties or cannot be read.
+	 * @throws UnreadMembersException if a class may need a property that stays unread
 	 */
-	public @Nullable Object read(Supplier<@Nullable Object> asStored, Supplier<@Nullable Object> respelled) {
-		ReadAttempt reading = read(NameMatchingMode.AS_STORED, asStored);
-		if (reading.needsSecondReading || reading.failure != null) {
-			ReadAttempt second = read(NameMatchingMode.RESPELLING, respelled);
-			reading = second.ifRenamedElse(reading);
-			// A stored name with a prefix, such as _id, has not been renamed to id so
-			// far. If the JSON could be read anyway, warn that the property was ignored.
-			// Otherwise the JSON is read once more below, with such names renamed too.
-			if (reading.failure == null) {
-				second.prefixed.forEach(this::warnOfIgnoredProperty);
+	public @Nullable Object read(String json, Supplier<@Nullable Object> asStored,
+			Supplier<@Nullable Object> respelled) {
+		ReadAttempt reading = read(false, asStored);
+		if (!reading.needsSecondReading && reading.failure == null) {
+			return reading.value;
+		}
+		ReadAttempt checked = read(false, respelled);
+		reading = (checked.renamed) ? checked : reading;
+		if (reading.failure != null) {
+			// Only a class that fails without it gets a stored name with a prefix.
+			ReadAttempt withPrefixes = read(true, respelled);
+			if (withPrefixes.renamed) {
+				reading = withPrefixes;
+				checked = withPrefixes;
 			}
 		}
 		if (reading.failure != null) {
-			reading = read(NameMatchingMode.IGNORING_PREFIXES, respelled).ifRenamedElse(reading);
+			throw explain(reading.failure, checked.unread);
 		}
-		if (reading.failure != null) {
-			throw reading.failure;
-		}
+		refuseDropped(checked.unread, json, reading.value);
 		return reading.value;
 	}
 
-	private void warnOfIgnoredProperty(PrefixedProperty property) {
-		this.warnings.report(SetupWarning.UNREAD_JSON,
-				"Ignored the stored property '{}', so '{}' of {} is empty. Add @JsonAlias with the stored name, "
-						+ "or list it in @JsonIgnoreProperties if you do not need it",
-				PrintableText.of(property.stored()), property.expected(), property.type().getName());
-	}
-
-	private ReadAttempt read(NameMatchingMode mode, Supplier<@Nullable Object> reader) {
-		ReadAttempt reading = new ReadAttempt(mode);
+	private ReadAttempt read(boolean ignoresPrefixes, Supplier<@Nullable Object> reader) {
+		ReadAttempt reading = new ReadAttempt(ignoresPrefixes);
 		ReadAttempt outer = this.currentReadAttempt.get();
 		this.currentReadAttempt.set(reading);
 		try {
@@ -92,78 +95,93 @@ public final class PropertyNameMatcher {
 		return reading;
 	}
 
-	/**
-	 * Record a property that the mapper is about to ignore.
-	 * @return whether to report the property as unknown: true only the first time that it
-	 * is still unknown when the JSON is read again with renamed properties, and only if
-	 * it resembles no property of the class
-	 */
-	public boolean recordUnknown(Class<?> type, String name, Supplier<@Nullable Collection<Object>> known) {
-		ReadAttempt reading = this.currentReadAttempt.get();
-		if (reading == null) {
-			return false;
-		}
-		UnknownNames names = this.unknownNamesByClass.computeIfAbsent(type,
-				(key) -> new UnknownNames(
-						KnownNames.of(type, Objects.requireNonNullElse(known.get(), List.of()), List.of()),
-						ConcurrentHashMap.newKeySet(), ConcurrentHashMap.newKeySet()));
-		List<String> expected = names.known()
-			.namesResembling(name)
-			.stream()
-			.filter((each) -> !addsPrefix(name, each))
-			.toList();
-		if (reading.mode == NameMatchingMode.AS_STORED) {
-			reading.needsSecondReading |= !expected.isEmpty() || addIfNewAndBelowLimit(names.seen(), name);
-			return false;
-		}
-		boolean first = addIfNewAndBelowLimit(names.reported(), name);
-		if (first && !expected.isEmpty() && !expected.contains(name)) {
-			SetupWarnings.shared()
-				.report(SetupWarning.UNREAD_JSON,
-						"Ignored the stored property '{}', because {} expects '{}'. "
-								+ "Use the same naming strategy on all nodes, or add @JsonAlias with the stored name",
-						PrintableText.of(name), type.getName(), expected.get(0));
-		}
-		return first && expected.isEmpty();
+	// A constructor that refuses null, as Kotlin's does, does not know of a rename.
+	private static PayloadException explain(PayloadException failure, Set<UnreadMembers> unread) {
+		return unread.stream()
+			.filter((each) -> !each.absent().isEmpty())
+			.findFirst()
+			.map((each) -> new PayloadException(failure.getMessage() + ". " + each.message(), failure.path(),
+					failure.getCause()))
+			.orElse(failure);
 	}
 
-	private static boolean addIfNewAndBelowLimit(Set<String> names, String name) {
-		return names.size() < MAX_UNKNOWN_NAMES_PER_CLASS && !names.contains(name) && names.add(name);
+	private void refuseDropped(Set<UnreadMembers> unread, String json, @Nullable Object value) {
+		if (unread.isEmpty()) {
+			return;
+		}
+		Set<String> names = unread.stream().flatMap((each) -> each.stored().stream()).collect(Collectors.toSet());
+		Set<String> dropped = DroppedNames.among(names, json, rewrite(value));
+		for (UnreadMembers candidate : unread) {
+			UnreadMembers lost = candidate.retaining(dropped);
+			if (!lost.stored().isEmpty()) {
+				throw new UnreadMembersException(lost.message(), value);
+			}
+		}
+	}
+
+	private String rewrite(@Nullable Object value) {
+		try {
+			return (value != null) ? this.writer.apply(value) : "null";
+		}
+		catch (RuntimeException ex) {
+			// A handler's class only has to be readable.
+			return "null";
+		}
+	}
+
+	/**
+	 * Record the names of all properties of a class, or of the class that a builder
+	 * builds, including those that it only writes.
+	 */
+	public void recordDeclared(Class<?> type, Set<String> names) {
+		this.declaredNamesByClass.merge(type, names, (earlier, later) -> {
+			Set<String> both = new LinkedHashSet<>(earlier);
+			both.addAll(later);
+			return both;
+		});
+	}
+
+	public Set<String> declaredNames(Class<?> type) {
+		return this.declaredNamesByClass.getOrDefault(type, Set.of());
+	}
+
+	/**
+	 * Record a property that the mapper is about to ignore. The value of a computed
+	 * getter costs no second reading.
+	 */
+	public void recordUnknown(Class<?> type, String name, Supplier<@Nullable Collection<Object>> read) {
+		KnownNames names = this.readNamesByClass.computeIfAbsent(type,
+				(key) -> KnownNames.of(type, Objects.requireNonNullElse(read.get(), List.of()), List.of()));
+		if (!declaredNames(type).contains(name) || !names.namesResembling(name).isEmpty()) {
+			requestSecondReading();
+		}
+	}
+
+	public void requestSecondReading() {
+		ReadAttempt reading = this.currentReadAttempt.get();
+		if (reading != null) {
+			reading.needsSecondReading = true;
+		}
 	}
 
 	/**
 	 * Rename the members of a stored JSON object to the names that the class expects.
-	 * Warn if no member matches the class. That is not an error, because all properties
-	 * of a class may be optional.
 	 */
 	public <T> void renameToKnownNames(KnownNames known, Map<String, T> members) {
 		ReadAttempt reading = Objects.requireNonNullElseGet(this.currentReadAttempt.get(),
-				() -> new ReadAttempt(NameMatchingMode.RESPELLING));
-		List<String> unknownNames = members.keySet().stream().filter((name) -> !known.all().contains(name)).toList();
-		boolean takesNothing = !unknownNames.isEmpty() && unknownNames.size() == members.size();
-		for (String name : unknownNames) {
+				() -> new ReadAttempt(false));
+		for (String name : members.keySet().stream().filter((each) -> !known.all().contains(each)).toList()) {
 			List<String> candidates = known.namesResembling(name);
 			if (candidates.size() != 1 || members.containsKey(candidates.get(0))) {
 				continue;
 			}
-			takesNothing = false;
 			String expected = candidates.get(0);
-			if (reading.mode == NameMatchingMode.IGNORING_PREFIXES || !addsPrefix(name, expected)) {
+			if (reading.ignoresPrefixes || !addsPrefix(name, expected)) {
 				members.put(expected, Objects.requireNonNull(members.remove(name)));
 				reading.renamed = true;
 				this.log.logOncePerSubject(known.type(), "Renamed the stored property '{}', because {} expects '{}'",
 						PrintableText.of(name), known.type().getName(), expected);
 			}
-			else {
-				reading.prefixed.add(new PrefixedProperty(known.type(), name, expected));
-			}
-		}
-		if (takesNothing) {
-			this.warnings.reportOnce(SetupWarning.UNREAD_JSON, known.type().getName(),
-					"{} takes none of the stored properties {}, so all of its own are empty. Add @JsonAlias with "
-							+ "the stored names, or list them in @JsonIgnoreProperties if you do not need them",
-					known.type().getName(), SetupWarnings.logOnly(
-							PrintableText.of(unknownNames.stream().limit(MAX_NAMES_IN_WARNING).toList().toString())));
 		}
 	}
 
@@ -173,10 +191,14 @@ public final class PropertyNameMatcher {
 		return PREFIX_CHARACTER.matcher(stored).lookingAt() && !PREFIX_CHARACTER.matcher(expected).lookingAt();
 	}
 
-	private enum NameMatchingMode {
-
-		AS_STORED, RESPELLING, IGNORING_PREFIXES
-
+	/**
+	 * Record the members of a stored JSON object that its class must not drop.
+	 */
+	public void checkMembers(ClassMembers members, Set<String> stored, boolean anyCase) {
+		ReadAttempt reading = this.currentReadAttempt.get();
+		if (reading != null) {
+			reading.unread.addAll(members.findUnread(stored, anyCase));
+		}
 	}
 
 	/**
@@ -184,9 +206,9 @@ public final class PropertyNameMatcher {
 	 */
 	private static final class ReadAttempt {
 
-		private final NameMatchingMode mode;
+		private final boolean ignoresPrefixes;
 
-		private final Set<PrefixedProperty> prefixed = new LinkedHashSet<>();
+		private final Set<UnreadMembers> unread = new LinkedHashSet<>();
 
 		private boolean needsSecondReading;
 
@@ -196,37 +218,10 @@ public final class PropertyNameMatcher {
 
 		private @Nullable PayloadException failure;
 
-		ReadAttempt(NameMatchingMode mode) {
-			this.mode = mode;
+		ReadAttempt(boolean ignoresPrefixes) {
+			this.ignoresPrefixes = ignoresPrefixes;
 		}
 
-		ReadAttempt ifRenamedElse(ReadAttempt earlier) {
-			return (this.renamed) ? this : earlier;
-		}
-
-	}
-
-	/**
-	 * A stored property that differs from a missing property of the class by a prefix,
-	 * such as {@code _id} and {@code id}.
-	 *
-	 * @param type the class
-	 * @param stored the stored name
-	 * @param expected the name in the class
-	 */
-	private record PrefixedProperty(Class<?> type, String stored, String expected) {
-
-	}
-
-	/**
-	 * The stored names that a class does not read.
-	 *
-	 * @param known the names that the class has
-	 * @param seen the unknown names that have caused the JSON to be read again with
-	 * renamed properties
-	 * @param reported the names that were still unknown when it was read again
-	 */
-	private record UnknownNames(KnownNames known, Set<String> seen, Set<String> reported) {
 	}
 
 }

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 
+import dev.workhorse.internal.json.ChangedResult;
 import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
@@ -25,11 +26,12 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * @param newerId the job that has replaced this job or runs it again, which the caller
  * should wait for instead
  * @param result its result as JSON text
+ * @param lost the member that its result has lost, {@code null} for none
  * @param errorType the type of its error
  * @param errorMessage the message of its error, or why it was cancelled
  */
 record EndedJob(UUID jobId, @Nullable JobState state, @Nullable UUID newerId, @Nullable String result,
-		@Nullable String errorType, @Nullable String errorMessage) {
+		@Nullable String lost, @Nullable String errorType, @Nullable String errorMessage) {
 
 	private static final SqlStatement FIND_ENDED_JOBS = SqlStatement.load(EndedJob.class, "find-ended-jobs.sql");
 
@@ -41,8 +43,8 @@ record EndedJob(UUID jobId, @Nullable JobState state, @Nullable UUID newerId, @N
 	private static EndedJob read(ResultSet row, int index) throws SQLException {
 		String state = row.getString("state");
 		return new EndedJob(row.getObject("job_id", UUID.class), (state != null) ? JobState.of(state) : null,
-				row.getObject("newer_id", UUID.class), row.getString("result"), row.getString("error_type"),
-				row.getString("error_message"));
+				row.getObject("newer_id", UUID.class), row.getString("result"), row.getString("lost"),
+				row.getString("error_type"), row.getString("error_message"));
 	}
 
 	// The cast is unchecked because Class.cast would throw if the type is primitive, such
@@ -54,6 +56,7 @@ record EndedJob(UUID jobId, @Nullable JobState state, @Nullable UUID newerId, @N
 		if (this.state != JobState.SUCCEEDED || this.errorType != null) {
 			throw new JobNotSucceededException(this.jobId, this.state, this.errorType, this.errorMessage);
 		}
+		ChangedResult.refuse(this.jobId, this.lost, type);
 		return (this.result != null && type != Void.class) ? (T) codec.read(this.result, type) : null;
 	}
 

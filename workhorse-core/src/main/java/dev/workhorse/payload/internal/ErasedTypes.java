@@ -1,11 +1,11 @@
 package dev.workhorse.payload.internal;
 
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import dev.workhorse.internal.setup.SetupWarning;
-import dev.workhorse.internal.setup.SetupWarnings;
+import dev.workhorse.payload.PayloadException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * {@code Envelope<Shape>}. A type id that is a JSON property is written under the
  * prefixed name from {@link TypeIds}. A type id that needs a wrapper object or array is
  * not written, because the wrapper would move the members that a handler of untyped JSON
- * reads. It causes a warning instead.
+ * reads. A class that needs it fails to read the value.
  */
 public final class ErasedTypes {
 
@@ -27,22 +27,27 @@ public final class ErasedTypes {
 	private static final Set<JsonTypeInfo.As> WRAPPER_INCLUSIONS = EnumSet.of(JsonTypeInfo.As.WRAPPER_OBJECT,
 			JsonTypeInfo.As.WRAPPER_ARRAY);
 
-	private final SetupWarnings warnings = SetupWarnings.shared();
-
-	public static boolean canLoseTypeId(JsonTypeInfo.@Nullable Value typeInfo) {
-		return typeInfo != null && (typeInfo.getInclusionType() == JsonTypeInfo.As.PROPERTY
-				|| WRAPPER_INCLUSIONS.contains(typeInfo.getInclusionType()));
+	private ErasedTypes() {
 	}
 
-	public boolean canWriteTypeIdOrWarn(Class<?> type, JsonTypeInfo.As inclusion) {
-		if (WRAPPER_INCLUSIONS.contains(inclusion)) {
-			this.warnings.reportOnce(SetupWarning.PAYLOAD_LOSS, type.getName(),
-					"{} is stored without its type id inside a generic value, so it cannot be read back as that class. "
-							+ "Put it into a record that declares its type, or use @JsonTypeInfo(include = PROPERTY)",
-					type.getName());
-			return false;
+	/**
+	 * Whether a class has a type id that can be written where Jackson omits it.
+	 */
+	public static boolean canAddTypeId(JsonTypeInfo.@Nullable Value typeInfo) {
+		return typeInfo != null && typeInfo.getInclusionType() == JsonTypeInfo.As.PROPERTY;
+	}
+
+	/**
+	 * Add the cure to the failure to read a generic value, if it needs wrappers.
+	 */
+	static PayloadException explain(PayloadException failure, List<JsonTypeInfo> declared) {
+		if (declared.stream().map(JsonTypeInfo::include).noneMatch(WRAPPER_INCLUSIONS::contains)) {
+			return failure;
 		}
-		return true;
+		return new PayloadException(failure.getMessage()
+				+ ". A type id that needs a wrapper is not stored inside a generic "
+				+ "value. Put the value into a record that declares its type, or use @JsonTypeInfo(include = PROPERTY)",
+				failure.path(), failure.getCause());
 	}
 
 }

@@ -29,14 +29,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Jackson2ErasedTypes extends BeanSerializerModifier {
 
-	private final ErasedTypes erasedTypes = new ErasedTypes();
-
 	@Override
 	public JsonSerializer<?> modifySerializer(SerializationConfig config, BeanDescription bean,
 			JsonSerializer<?> serializer) {
 		JsonTypeInfo.Value typeInfo = config.getAnnotationIntrospector()
 			.findPolymorphicTypeInfo(config, bean.getClassInfo());
-		if (ErasedTypes.canLoseTypeId(typeInfo) && serializer instanceof BeanSerializerBase plain) {
+		if (ErasedTypes.canAddTypeId(typeInfo) && serializer instanceof BeanSerializerBase plain) {
 			return new TypeIdWritingSerializer(plain, bean.getType(), null);
 		}
 		return serializer;
@@ -45,7 +43,7 @@ public final class Jackson2ErasedTypes extends BeanSerializerModifier {
 	private static @Nullable TypeSerializer withPrefixedPropertyName(BeanSerializerBase bean,
 			@Nullable TypeSerializer typeId) {
 		if (typeId == null || typeId.getTypeInclusion() != JsonTypeInfo.As.PROPERTY) {
-			return typeId;
+			return null;
 		}
 		Set<String> written = new HashSet<>();
 		bean.properties().forEachRemaining((property) -> written.add(property.getName()));
@@ -69,7 +67,7 @@ public final class Jackson2ErasedTypes extends BeanSerializerModifier {
 	 * A serializer that writes the polymorphic type id of a value even when Jackson would
 	 * serialize the value without it.
 	 */
-	private final class TypeIdWritingSerializer extends JsonSerializer<Object>
+	private static final class TypeIdWritingSerializer extends JsonSerializer<Object>
 			implements ContextualSerializer, ResolvableSerializer {
 
 		private final BeanSerializerBase plain;
@@ -102,9 +100,7 @@ public final class Jackson2ErasedTypes extends BeanSerializerModifier {
 
 		@Override
 		public void serialize(Object value, JsonGenerator generator, SerializerProvider context) throws IOException {
-			if (this.typeId == null || context.getAttribute(ErasedTypes.OMIT_TYPE_IDS) != null
-					|| !Jackson2ErasedTypes.this.erasedTypes.canWriteTypeIdOrWarn(this.type.getRawClass(),
-							this.typeId.getTypeInclusion())) {
+			if (this.typeId == null || context.getAttribute(ErasedTypes.OMIT_TYPE_IDS) != null) {
 				this.plain.serialize(value, generator, context);
 			}
 			else {

@@ -75,7 +75,7 @@ public final class TypeIds {
 	 */
 	public static @Nullable Object read(String json, Type type, Function<String, @Nullable Object> reader) {
 		if (!json.contains(PREFIX)) {
-			return reader.apply(json);
+			return readWithoutStoredIds(json, type, reader);
 		}
 		List<JsonTypeInfo> declared = new ArrayList<>();
 		collectTypeInfos(ResolvableType.forType(type), new HashSet<>(), declared);
@@ -102,7 +102,26 @@ public final class TypeIds {
 		}
 	}
 
-	private static String restoreTypeIdNames(String json) {
+	private static @Nullable Object readWithoutStoredIds(String json, Type type,
+			Function<String, @Nullable Object> reader) {
+		try {
+			return reader.apply(json);
+		}
+		catch (PayloadException ex) {
+			List<JsonTypeInfo> erased = new ArrayList<>();
+			for (ResolvableType argument : ResolvableType.forType(type).getGenerics()) {
+				collectTypeInfos(argument, new HashSet<>(), erased);
+			}
+			throw (ex.getCause() != null) ? ErasedTypes.explain(ex, erased) : ex;
+		}
+	}
+
+	/**
+	 * Give the type ids that Workhorse has added their original names.
+	 * @param json the JSON text
+	 * @return the JSON as Jackson writes it if it knows the declared types
+	 */
+	public static String restoreTypeIdNames(String json) {
 		return TYPE_ID_NAME_PREFIX.matcher(json).replaceAll("\"");
 	}
 

@@ -6,6 +6,7 @@
 -- compare the request with the one that created the owner, to tell a duplicate from a conflict. The outcome is null if
 -- the key is free after all, or if the owner is locked or has just changed. All jobs of a batch join their queues with
 -- the same timestamp.
+-- The outcomes 'other_type' and 'other_concurrency_key' are conflicts.
 -- Locks: the owners' job rows, then their job_run rows. Skips locked ones; lock-and-decide-held.sql waits for them
 -- instead. Ending a running job in favour of a newer request (superseding it) waits up to :max_wait while that job
 -- stores a checkpoint. A request that is only a duplicate locks and writes nothing.

@@ -8,5 +8,6 @@ request as not materialized (
     cast(:key_length as bigint) as key_length, cast(:key_fingerprint as bytea) as key_fingerprint,
     cast(:key_window_ms as bigint) as key_window_ms, cast(:hold_ms as bigint) as hold_ms,
     cast(:slot_ms as bigint) as slot_ms, cast(:secret_tag as bytea) as secret_tag,
-    cast(:follow_up as boolean) as follow_up, :occurrence as occurrence
+    cast(:follow_up as boolean) as follow_up, :occurrence as occurrence,
+    :required_concurrency_key as required_concurrency_key, :required_type as required_type
 )

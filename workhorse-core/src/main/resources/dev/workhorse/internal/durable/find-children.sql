@@ -15,6 +15,7 @@ select
     when result.bytes <= :short_bytes or sum(result.bytes) over (order by given.ord) - result.bytes < :max_bytes
     then cast(job_outcome.result as text)
   end as result,
+  job_outcome.error ->> 'lost' as lost,
   job_outcome.error ->> 'type' as error_type,
   coalesce(job_outcome.error ->> 'message', job_outcome.error ->> 'reason') as error_message,
   job_wait.job_id is not null as awaited, job_wait.until,

@@ -6,7 +6,7 @@ with bound as materialized (
   select case when cast(:max_wait as text) is not null then set_config('lock_timeout', :max_wait, true) end as max_wait
 )
 update workhorse.event
-set key_hash = null, key_preview = null, key_length = null, secret_tag = null
+set key_hash = null, key_preview = null, key_length = null, secret_tag = null, concurrency_key_hash = null
 from bound
 where event.id = :held
   and num_nulls(event.key_hash) = 0

@@ -4,7 +4,7 @@
 -- Locks: none.
 -- Indexes: job_link_job_idx, job_pk, job_outcome_pk, job_run_pk.
 select distinct on (link.job_id)
-  link.job_id as position, link.*, outcome.error, outcome.has_result, null as result,
+  link.job_id as position, link.*, outcome.error, outcome.lost, outcome.has_result, null as result,
   coalesce(outcome.state, (select state from workhorse.job_run where job_run.job_id = link.job_id)) as state
 from unnest(workhorse.stands_for(:id)) as linked (id)
 cross join lateral (

@@ -10,7 +10,8 @@
 --   state, at         succeeded, failed, cancelled or superseded, and the current time
 -- and optionally:
 --   attempt           how many attempts count; by default job_run.attempt
---   result, error     the error of a cancelled job says who asked and why; that of a superseded job is its last failure
+--   result, error     the error of a cancelled job says who asked and why; that of a superseded job is its last
+--                     failure; that of a succeeded job names the member that its result has lost
 --   keep_until        when retention may remove the job; by default the store's setting applies
 --   parent_id         the parent to wake
 --   newer_id          the job that supersedes it; by default the one that waits behind it

@@ -30,7 +30,7 @@ left join lateral (
       where target.id <> taken.job_id
         and (state = 'superseded' or (select true from workhorse.job where job.id = target.id))
     ) end as newer_id,
-    result, error_type, coalesce(error ->> 'message', error ->> 'reason') as error_message
+    result, error ->> 'lost' as lost, error_type, coalesce(error ->> 'message', error ->> 'reason') as error_message
   from workhorse.job_outcome
   where job_id = taken.job_id
   offset 0

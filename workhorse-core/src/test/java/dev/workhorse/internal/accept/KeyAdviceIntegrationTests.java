@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The log names uses of keys that would lose or reorder work without an error.
+ * Right uses of keys get no advice in the log.
  */
 class KeyAdviceIntegrationTests {
 
@@ -51,31 +51,13 @@ class KeyAdviceIntegrationTests {
 	}
 
 	@Test
-	void debounceWithoutFollowUpIsExplainedBeforeARequestIsDropped() {
+	void debounceOfEitherRuleLogsNoAdvice() {
 		Queue queue = this.caller.queue();
 		Debounce debounce = Debounce.reset(this.key, MINUTE);
-		queue.enqueue("index", 1, EnqueueOptions.debounce(debounce.followUp()));
-		queue.enqueueWithResult("index", 1, EnqueueOptions.debounce(debounce));
-		assertThat(this.logs.containing("followUp")).isEmpty();
-		queue.enqueue("index", 1, EnqueueOptions.debounce(debounce));
-		queue.enqueue("index", 1, EnqueueOptions.debounce(debounce));
-		assertThat(this.logs.containing("followUp")).singleElement().asString().startsWith("INFO Job type 'index'");
-	}
-
-	@Test
-	void debounceThatReplacesAnotherTypeWarnsUnlessItsScopeIsNamed() {
-		Queue queue = this.caller.queue();
-		EnqueueOptions scoped = EnqueueOptions.debounce(Debounce.reset(this.key, MINUTE).scope("switch"));
-		queue.enqueue("enable", 1, scoped);
-		queue.enqueue("disable", 1, scoped);
-		EnqueueOptions plain = EnqueueOptions.debounce(Debounce.reset(this.key, MINUTE));
-		queue.enqueue("index", 1, plain);
-		queue.enqueue("index", 2, plain);
+		UUID job = queue.enqueue("index", 1, EnqueueOptions.debounce(debounce));
+		assertThat(queue.enqueue("mail", 2, EnqueueOptions.debounce(debounce.withoutFollowUp()))).isEqualTo(job);
+		assertThat(this.logs.containing("ollowUp")).isEmpty();
 		assertThat(this.logs.warnings()).isEmpty();
-		queue.enqueue("mail", 1, plain);
-		assertThat(this.logs.warnings()).singleElement()
-			.asString()
-			.contains("'mail' replaced a job of type 'index'", "scope");
 	}
 
 	@Test

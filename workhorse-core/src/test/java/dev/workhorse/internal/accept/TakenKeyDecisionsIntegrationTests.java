@@ -30,7 +30,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag(Kind.EXHAUSTIVE)
 class TakenKeyDecisionsIntegrationTests extends AbstractStoreTests {
 
-	private static final EnqueueOptions DEBOUNCED = EnqueueOptions.debounce(Debounce.reset("k", HOUR));
+	private static final EnqueueOptions DEBOUNCED = EnqueueOptions
+		.debounce(Debounce.reset("k", HOUR).withoutFollowUp());
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.frozenAt(START);

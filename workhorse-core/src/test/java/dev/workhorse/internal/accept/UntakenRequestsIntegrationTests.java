@@ -21,7 +21,8 @@ class UntakenRequestsIntegrationTests {
 	void debouncedPayloadThatComesTooLateIsWarnedOfOnce() {
 		try (CoreDatabase database = CoreDatabase.create(); Logs logs = new Logs()) {
 			Queue queue = database.queue();
-			EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset("late", Duration.ofMinutes(1)));
+			EnqueueOptions options = EnqueueOptions
+				.debounce(Debounce.reset("late", Duration.ofMinutes(1)).withoutFollowUp());
 			UUID job = queue.enqueue("sync", "first", options);
 			database.jdbc().update("""
 					update workhorse.job_run
@@ -34,7 +35,7 @@ class UntakenRequestsIntegrationTests {
 			assertThat(logs.warnings()).as("an equal repeat, and a caller who is told").isEmpty();
 			assertThat(queue.enqueue("sync", "second", options)).isEqualTo(job);
 			assertThat(queue.enqueue("sync", "third", options)).isEqualTo(job);
-			assertThat(logs.warnings()).singleElement().asString().contains("'sync'", "Debounce.followUp");
+			assertThat(logs.warnings()).singleElement().asString().contains("'sync'", "remove withoutFollowUp()");
 		}
 	}
 

@@ -99,15 +99,25 @@ class EventStatementsIntegrationTests extends AbstractStatementTests {
 		Object held = emit().run().value("emitted_id");
 		execute("update workhorse.event set dispatched_at = ?", (dispatchedAt != null) ? at(dispatchedAt) : null);
 		execute("update workhorse.event set dispatched_at = ? where id = ?", at(-99), event("{}", NOW));
-		assertThat(emit().run().row()).containsExactly(null, held, live);
+		assertThat(emit().run().row()).containsExactly(null, held, live, null);
 		statement("event/forget-event").with("held", held).with("retention_ms", 60_000).run();
 		assertThat(select("select key_hash is not null from workhorse.event where id = ?", held).value())
 			.isEqualTo(live);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "acme, false", "globex, true", "," })
+	void hashOfTheConcurrencyKeyIsComparedUntilTheKeyIsForgotten(String repeat, Boolean forOther) {
+		Object held = emit().with("concurrency_key_hash", "acme").run().value("emitted_id");
+		execute("update workhorse.event set dispatched_at = ?", at(-99));
+		assertThat(emit().with("concurrency_key_hash", repeat).run().value("held_for_other")).isEqualTo(forOther);
+		statement("event/forget-event").with("held", held).with("retention_ms", 60_000).run();
+		assertThat(select("select concurrency_key_hash is null from workhorse.event").value()).isEqualTo(true);
+	}
+
 	@Test
 	void keyThatWasHashedWithAnOutdatedSecretIsNotStored() {
-		assertThat(emit().with("secret_check", "outdated").run().row()).containsExactly(null, null, null);
+		assertThat(emit().with("secret_check", "outdated").run().row()).containsExactly(null, null, null, null);
 	}
 
 	@ParameterizedTest

@@ -1,9 +1,7 @@
 package dev.workhorse.internal.json;
 
-import java.lang.reflect.Field;
 import java.math.BigDecimal;
 import java.util.AbstractList;
-import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
@@ -22,7 +20,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -72,41 +69,40 @@ class LinkedPayloadsIntegrationTests {
 	void objectInACycleIsVisitedOnce(int length) {
 		Link given = ring(length);
 		Link copy = ring(length);
-		Probe visited = Probe.in(given);
-		new UnusualValues().findIn(given);
-		assertThat(visited.reads).isOne();
 		Probe compared = Probe.in(given);
 		Probe.in(copy);
-		RewrittenValues.fieldsBetween(given, copy);
+		assertThat(compare(given, copy).fidelity()).isEqualTo(Fidelity.EXACT);
 		assertThat(compared.reads).isOne();
 	}
 
-	@ParameterizedTest
-	@CsvSource({ "30, 2", "100, 0" })
-	void objectIsVisitedOnlyUpToABoundedDepth(int depth, int reads) {
+	@Test
+	void objectIsComparedAtAnyDepth() {
 		Link given = new Link();
 		Link copy = new Link();
-		Probe deepest = Probe.in(extend(given, depth));
-		Probe.in(extend(copy, depth));
-		new UnusualValues().findIn(given);
-		RewrittenValues.fieldsBetween(given, copy);
-		assertThat(deepest.reads).isEqualTo(reads);
+		Probe.in(extend(given, 5_000));
+		extend(copy, 5_000);
+		assertThat(compare(given, copy).member()).isEqualTo("Link.others");
 	}
 
 	@Test
 	void sharedObjectIsComparedWithEachOfItsCopies() {
 		Price shared = new Price(new BigDecimal("1.005"));
-		List<Price> copies = List.of(new Price(shared.amount()), new Price(new BigDecimal("1.01")));
-		assertThat(RewrittenValues.fieldsBetween(List.of(shared, shared), copies)).extracting(Field::getName)
-			.containsExactly("amount");
+		Price rounded = new Price(new BigDecimal("1.01"));
+		for (List<Price> copies : List.of(List.of(new Price(shared.amount()), rounded),
+				List.of(rounded, new Price(shared.amount())))) {
+			assertThat(compare(List.of(shared, shared), copies).member()).isEqualTo("Price.amount");
+		}
 	}
 
 	@Test
-	void sharedListIsSampledForEachFieldThatHasIt() {
-		UnusualValues values = new UnusualValues();
+	void sharedListIsComparedForEachFieldThatHasIt() {
 		List<BigDecimal> precise = List.of(new BigDecimal("1.005"));
-		values.findIn(new Prices(precise, List.of(BigDecimal.ONE)));
-		assertThat(values.findIn(new Prices(precise, precise))).hasSize(1);
+		assertThat(compare(new Prices(precise, precise), new Prices(List.of(precise.get(0)), List.of(BigDecimal.ONE)))
+			.member()).isEqualTo("Prices.gross");
+	}
+
+	private static Finding compare(Object given, Object copy) {
+		return new ChangedValue(String::valueOf, (part) -> part, false).find(given, copy);
 	}
 
 	private static Link ring(int length) {
@@ -167,8 +163,7 @@ class LinkedPayloadsIntegrationTests {
 
 		static Probe in(Link link) {
 			Probe probe = new Probe();
-			// The checks skip any list that is not the JDK's.
-			link.others = Collections.unmodifiableList(probe);
+			link.others = probe;
 			return probe;
 		}
 

@@ -56,10 +56,10 @@ class ReviewIntegrationTests {
 		Workhorse node = start();
 		SetupWarnings warnings = new SetupWarnings();
 		Internals.of(node).nodeSetups().includeWarnings(warnings);
-		warnings.report(SetupWarning.PROPERTIES, "Unknown property");
+		warnings.report(SetupWarning.DROPPED_CONTEXT, "The baggage is too long");
 		Loops.of(node).advanceAndRun(MINUTE);
 		assertThat(database.jdbc().queryForList("select unnest(warning_texts) from workhorse.node_setup", String.class))
-			.contains("Unknown property");
+			.contains("The baggage is too long");
 		assertThat(Loops.of(node).loop(Maintenance.class).rounds()).isZero();
 	}
 

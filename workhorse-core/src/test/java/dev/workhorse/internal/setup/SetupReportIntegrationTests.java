@@ -66,8 +66,8 @@ class SetupReportIntegrationTests {
 	@Test
 	void laterWarningIsSeenByItsNodeAtOnceAndByOthersAfterTheMaintenance() {
 		Workhorse web = startWebNode();
-		this.warnings.report(SetupWarning.PROPERTIES, "Unknown property");
-		Entry expected = new Entry("properties", "Unknown property");
+		this.warnings.report(SetupWarning.MISSING_STORE, "Unknown store");
+		Entry expected = new Entry("missing-store", "Unknown store");
 		assertThat(Internals.of(web).nodeSetups().list().get(0).warnings()).containsExactly(expected);
 		Loops.of(web).step(Maintenance.class);
 		assertThat(this.seenByOthers.list().get(0).warnings()).containsExactly(expected);
@@ -102,7 +102,7 @@ class SetupReportIntegrationTests {
 
 	@Test
 	void textWithANulCharacterIsStored() {
-		this.warnings.report(SetupWarning.PROPERTIES, "Unknown {}", "a\0b");
+		this.warnings.report(SetupWarning.MISSING_STORE, "Unknown {}", "a\0b");
 		report("web", "workhorse").update();
 		assertThat(this.seenByOthers.list().get(0).warnings()).hasSize(1);
 	}

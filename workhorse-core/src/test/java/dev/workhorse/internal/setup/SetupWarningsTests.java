@@ -35,10 +35,10 @@ class SetupWarningsTests {
 
 	@Test
 	void warningIsLoggedAndListedOnceForEachSubject() {
-		this.warnings.reportOnce(SetupWarning.PAYLOAD_LOSS, "Order", "Order loses {}", "total");
-		this.warnings.reportOnce(SetupWarning.PAYLOAD_LOSS, "Order", "Order loses {}", "tax");
+		this.warnings.reportOnce(SetupWarning.DROPPED_CONTEXT, "Order", "Order loses {}", "total");
+		this.warnings.reportOnce(SetupWarning.DROPPED_CONTEXT, "Order", "Order loses {}", "tax");
 		assertThat(this.logs.warnings()).containsExactly("Order loses total");
-		assertThat(this.warnings.list()).containsExactly(new Entry("payload-loss", "Order loses total"));
+		assertThat(this.warnings.list()).containsExactly(new Entry("dropped-context", "Order loses total"));
 	}
 
 	@Test
@@ -52,7 +52,7 @@ class SetupWarningsTests {
 	@Test
 	void logAndListAreBounded() {
 		for (int i = 0; i < 2 * SetupWarnings.MAX_SUBJECTS_PER_KIND; i++) {
-			this.warnings.report(SetupWarning.UNREAD_JSON, "{} {}", i, "x".repeat(5_000));
+			this.warnings.report(SetupWarning.DROPPED_CONTEXT, "{} {}", i, "x".repeat(5_000));
 		}
 		assertThat(this.logs.warnings()).hasSize(SetupWarnings.MAX_SUBJECTS_PER_KIND);
 		assertThat(this.warnings.list()).extracting(Entry::text)
@@ -63,7 +63,7 @@ class SetupWarningsTests {
 
 	@Test
 	void sharedWarningIsListedOnlyByTheNodesThatExisted() {
-		SetupWarnings.shared().report(SetupWarning.PAYLOAD_LOSS, "Order loses its total");
+		SetupWarnings.shared().report(SetupWarning.DROPPED_CONTEXT, "Order loses its total");
 		assertThat(this.warnings.list()).hasSize(1);
 		assertThat(new SetupWarnings().list()).isEmpty();
 	}

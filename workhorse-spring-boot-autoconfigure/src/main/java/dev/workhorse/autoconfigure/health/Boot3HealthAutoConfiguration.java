@@ -1,10 +1,7 @@
 package dev.workhorse.autoconfigure.health;
 
-import java.util.List;
-
 import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
 import dev.workhorse.autoconfigure.internal.AllIssues;
-import dev.workhorse.autoconfigure.internal.PropertyWarnings;
 import dev.workhorse.runtime.Workhorse;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -38,9 +35,8 @@ final class Boot3HealthAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(name = { "workhorseHealthIndicator", "workhorseHealthContributor" })
 	Boot3HealthIndicator<?> workhorseHealthContributor(ObjectProvider<Workhorse> workhorse,
-			ObjectProvider<AllIssues> issues, ObjectProvider<PropertyWarnings> warnings) {
-		return new Boot3HealthIndicator<>(() -> new WorkhorseHealth(workhorse.getObject(), issues.getObject(),
-				warnings.getIfAvailable(() -> new PropertyWarnings(List.of())).messages()));
+			ObjectProvider<AllIssues> issues) {
+		return new Boot3HealthIndicator<>(() -> new WorkhorseHealth(workhorse.getObject(), issues.getObject()));
 	}
 
 	/**

@@ -33,7 +33,6 @@ import dev.workhorse.runtime.Workhorse;
  * of one kind; {@code recurringJobs} has at most ten
  * <li>{@code issuesAsOf}, {@code storesMissingFromIssues}: when the issues were read, at
  * most every 30 seconds, and how many stores did not answer
- * <li>{@code propertyWarnings}: unknown properties, and durations without a unit
  * <li>{@code unreadablePayloads}: types whose payloads this node could not read, each
  * with the latest such job
  * <li>{@code schemaVersion}, {@code types}, {@code queues}: this node's schema version,
@@ -46,11 +45,8 @@ final class WorkhorseHealth {
 
 	private final RecentIssues issues;
 
-	private final List<String> propertyWarnings;
-
-	WorkhorseHealth(Workhorse workhorse, AllIssues issues, List<String> propertyWarnings) {
+	WorkhorseHealth(Workhorse workhorse, AllIssues issues) {
 		this.workhorse = workhorse;
-		this.propertyWarnings = propertyWarnings;
 		this.issues = new RecentIssues(issues);
 	}
 
@@ -60,9 +56,6 @@ final class WorkhorseHealth {
 	 * @return the code of the status
 	 */
 	String check(BiConsumer<String, Object> details) {
-		if (!this.propertyWarnings.isEmpty()) {
-			details.accept("propertyWarnings", this.propertyWarnings);
-		}
 		if (Internals.of(this.workhorse).hasStores()) {
 			addStores(details, this.workhorse.stores());
 		}

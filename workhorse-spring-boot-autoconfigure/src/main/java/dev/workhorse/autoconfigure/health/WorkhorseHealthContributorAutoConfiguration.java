@@ -1,13 +1,9 @@
 package dev.workhorse.autoconfigure.health;
 
-import java.util.List;
-
 import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
 import dev.workhorse.autoconfigure.internal.AllIssues;
-import dev.workhorse.autoconfigure.internal.PropertyWarnings;
 import dev.workhorse.runtime.Workhorse;
 
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -32,10 +28,8 @@ public final class WorkhorseHealthContributorAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(name = { "workhorseHealthIndicator", "workhorseHealthContributor" })
-	WorkhorseHealthIndicator workhorseHealthContributor(Workhorse workhorse, AllIssues issues,
-			ObjectProvider<PropertyWarnings> warnings) {
-		return new WorkhorseHealthIndicator(new WorkhorseHealth(workhorse, issues,
-				warnings.getIfAvailable(() -> new PropertyWarnings(List.of())).messages()));
+	WorkhorseHealthIndicator workhorseHealthContributor(Workhorse workhorse, AllIssues issues) {
+		return new WorkhorseHealthIndicator(new WorkhorseHealth(workhorse, issues));
 	}
 
 }

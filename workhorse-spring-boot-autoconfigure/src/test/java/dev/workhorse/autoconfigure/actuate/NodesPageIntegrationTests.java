@@ -3,6 +3,8 @@ package dev.workhorse.autoconfigure.actuate;
 import javax.sql.DataSource;
 
 import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,11 +36,14 @@ class NodesPageIntegrationTests {
 
 	@Test
 	void nodeWithoutAWorkerIsNamedWithItsWarningAndItsRetention() {
-		this.webNode.withPropertyValues("workhorse.retention.faild=30d", "workhorse.retention.cancelled=25h")
+		SetupWarnings warnings = new SetupWarnings();
+		warnings.report(SetupWarning.DROPPED_CONTEXT, "The baggage is too long");
+		this.webNode.withBean(SetupWarnings.class, () -> warnings)
+			.withPropertyValues("workhorse.retention.cancelled=25h")
 			.run((context) -> {
 				assertThat(page.open("nodes").awaitText("Nodes disagree about the retention of dead letters"))
 					.contains("workhorse.retention.failed", "14 d on web-1", "30 d on worker-1", "25 h on web-1")
-					.containsSubsequence("properties on web-1", "Unknown property 'workhorse.retention.faild'")
+					.containsSubsequence("dropped-context on web-1", "The baggage is too long")
 					.doesNotContain("retention of succeeded jobs");
 				page.inspect("node-setups");
 			});
@@ -47,7 +52,7 @@ class NodesPageIntegrationTests {
 	@Test
 	void nodesThatAgreeAreOnlyListed() {
 		this.webNode.withPropertyValues("workhorse.retention.failed=30d")
-			.run((context) -> assertThat(page.open("nodes").awaitText("web-1")).doesNotContain("disagree", "faild",
+			.run((context) -> assertThat(page.open("nodes").awaitText("web-1")).doesNotContain("disagree", "baggage",
 					"anonymous-access' is ignored"));
 	}
 

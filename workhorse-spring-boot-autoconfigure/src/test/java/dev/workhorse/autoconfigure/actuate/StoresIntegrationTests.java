@@ -227,9 +227,6 @@ class StoresIntegrationTests {
 
 	@Test
 	void healthTotalsAndGaugesCoverAllStores() throws Exception {
-		// Check the warnings before the wait. They never change, but other health details
-		// do, and the wait would take those changes for progress.
-		assertThat(get("health/workhorse")).doesNotContain("propertyWarnings");
 		MeterRegistry meters = context.getBean(MeterRegistry.class);
 		Polling.await("the counts").ignoreException(MeterNotFoundException.class).untilAsserted(() -> {
 			assertThat(get("health/workhorse")).contains("\"UP\"", "\"stores\":3", "\"failingStores\":{\"broken\"");

@@ -1,7 +1,6 @@
 package dev.workhorse.autoconfigure.health;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 import dev.workhorse.autoconfigure.internal.AllIssues;
@@ -17,7 +16,7 @@ public final class HealthDetails {
 
 	public static Map<String, Object> of(Workhorse workhorse) {
 		Map<String, Object> details = new HashMap<>();
-		new WorkhorseHealth(workhorse, new AllIssues(workhorse), List.of()).check(details::put);
+		new WorkhorseHealth(workhorse, new AllIssues(workhorse)).check(details::put);
 		return details;
 	}
 

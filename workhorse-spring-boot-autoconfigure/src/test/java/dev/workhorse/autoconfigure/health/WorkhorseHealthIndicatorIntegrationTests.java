@@ -185,7 +185,7 @@ class WorkhorseHealthIndicatorIntegrationTests {
 	}
 
 	private static WorkhorseHealthIndicator indicator(Workhorse workhorse) {
-		return new WorkhorseHealthIndicator(new WorkhorseHealth(workhorse, new AllIssues(workhorse), List.of()));
+		return new WorkhorseHealthIndicator(new WorkhorseHealth(workhorse, new AllIssues(workhorse)));
 	}
 
 }

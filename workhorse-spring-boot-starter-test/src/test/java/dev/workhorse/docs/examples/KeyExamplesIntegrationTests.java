@@ -62,7 +62,7 @@ class KeyExamplesIntegrationTests extends LearningExamples {
 	@CsvSource({ "false, old", "true, new" })
 	void pausedQueueKeepsNewerContentOnlyWithFollowUp(boolean followUp, String alerted) {
 		Debounce debounce = Debounce.reset("P-1", Duration.ofSeconds(5));
-		EnqueueOptions options = EnqueueOptions.debounce((followUp) ? debounce.followUp() : debounce);
+		EnqueueOptions options = EnqueueOptions.debounce((followUp) ? debounce : debounce.withoutFollowUp());
 		this.operations.pause("default", ADA);
 		this.queue.enqueue("stock.alert", "old", options);
 		this.jobs.advance(Duration.ofMinutes(1));

@@ -45,8 +45,7 @@ class ProductIndex {
 	EnqueueResult edited(String id) {
 		Debounce quiet = Debounce.reset(id, Duration.ofSeconds(5))
 			.maxDelay(Duration.ofMinutes(1))
-			.scope("search-index")
-			.followUp();
+			.scope("search-index");
 		return this.queue.enqueueWithResult("product.index", id, EnqueueOptions.debounce(quiet));
 	}
 

@@ -10,6 +10,7 @@ import dev.workhorse.handler.JobContext
 import dev.workhorse.handler.JobHandler
 import dev.workhorse.operations.JobState
 import dev.workhorse.operations.Jobs
+import dev.workhorse.payload.PayloadCodec
 import dev.workhorse.test.AutoConfigureWorkhorse
 import dev.workhorse.test.CrashTest
 import dev.workhorse.test.JobTester
@@ -27,7 +28,6 @@ import org.junit.jupiter.api.BeforeEach
 import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.TestInfo
-import org.junit.jupiter.api.extension.ExtendWith
 import org.junit.jupiter.params.ParameterizedTest
 import org.junit.jupiter.params.provider.CsvSource
 import org.junit.jupiter.params.provider.ValueSource
@@ -37,8 +37,6 @@ import org.springframework.boot.SpringBootConfiguration
 import org.springframework.boot.autoconfigure.AutoConfigurations
 import org.springframework.boot.jdbc.test.autoconfigure.JdbcTest
 import org.springframework.boot.test.context.runner.ApplicationContextRunner
-import org.springframework.boot.test.system.CapturedOutput
-import org.springframework.boot.test.system.OutputCaptureExtension
 import org.springframework.cache.annotation.EnableCaching
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager
 import org.springframework.context.ApplicationContext
@@ -49,6 +47,7 @@ import org.springframework.jdbc.datasource.DelegatingDataSource
 import org.springframework.resilience.annotation.EnableResilientMethods
 import java.io.IOException
 import java.time.Duration
+import java.time.ZonedDateTime
 import java.util.UUID
 import javax.sql.DataSource
 
@@ -153,12 +152,27 @@ class KotlinIntegrationTests @Autowired constructor(
 	}
 
 	@Test
-	@ExtendWith(OutputCaptureExtension::class)
-	fun `failed Result in a returned list is reported`(output: CapturedOutput) {
-		resultOf("plain.list", "1,2")
-		assertThat(output.all).doesNotContain("failed Result")
-		resultOf("plain.list", "1,two")
-		assertThat(output.all).contains("contains a failed Result")
+	fun `failed Result in a payload is refused, but a job may return it`() {
+		assertThatThrownBy { queue.enqueue("stored", listOf(Result.success(1), Result.failure(IllegalStateException("s3cret")))) }
+			.hasMessageContainingAll("A failed Result", "getOrThrow()")
+			.hasMessageNotContaining("s3cret")
+		assertThat(resultOf("plain.list", "1,two")).isNotNull()
+	}
+
+	@Test
+	fun `data class is read back as an equal one`() {
+		val codec = context.getBean<PayloadCodec>()
+		val crate = Crate(Sku("tea"), 7u, mapOf("b" to listOf(1), "a" to emptyList()), setOf(Sku("a")), "x" to 1, null, true)
+		assertThat(crate.summary).isEqualTo("7 tea")
+		val id = queue.enqueue("stored", crate)
+		assertThat(codec.read(find(id).payload(), Crate::class.java)).isEqualTo(crate)
+	}
+
+	@Test
+	fun `time in a pair keeps its zone`() {
+		val slot = Delivery("tea" to ZonedDateTime.parse("2027-01-01T00:30+01:00[Europe/Berlin]"))
+		val id = queue.enqueue("stored", slot)
+		assertThat(context.getBean<PayloadCodec>().read(find(id).payload(), Delivery::class.java)).isEqualTo(slot)
 	}
 
 	@ParameterizedTest
@@ -288,5 +302,17 @@ class KotlinIntegrationTests @Autowired constructor(
 		@DurableEventListener
 		suspend fun on(event: ParcelLost): String = Carrier().book(event.parcel)
 	}
+
+}
+
+data class Delivery(val slot: Pair<String, ZonedDateTime>)
+
+@JvmInline
+value class Sku(val code: String)
+
+data class Crate(val sku: Sku, val count: UInt, val sizes: Map<String, List<Int>>, val extras: Set<Sku>,
+		val slot: Pair<String, Int>, val note: String? = "none", val isFragile: Boolean = false) {
+
+	val summary: String by lazy { "$count ${sku.code}" }
 
 }

@@ -102,13 +102,12 @@ public final class KeyQueries {
 		if (!owner.holder().live() && !pending) {
 			return FREE_KEY_FORECAST;
 		}
-		if (mode == KeyMode.DEBOUNCE) {
-			String answer = (sameMode) ? debounceOutcome(owner)
-					: nonReplaceableOutcomeLabel(NonReplaceableReason.INCOMPATIBLE_KEY_MODE);
-			return new Forecast(answer, answer);
-		}
 		if (!sameMode) {
 			return new Forecast("conflict", "conflict");
+		}
+		if (mode == KeyMode.DEBOUNCE) {
+			String answer = debounceOutcome(owner);
+			return new Forecast(answer, answer);
 		}
 		String repeat = ((mode == KeyMode.THROTTLE) ? EnqueueOutcome.COALESCED : EnqueueOutcome.REPLAYED).label();
 		// A job whose data was erased has no payload left to compare, so no request can

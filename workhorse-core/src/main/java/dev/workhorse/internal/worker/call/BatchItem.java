@@ -7,6 +7,7 @@ import java.util.function.Function;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobItem;
 import dev.workhorse.internal.handler.Rollbacks;
+import dev.workhorse.internal.json.ReadBack.Form;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
 import dev.workhorse.internal.worker.attempt.RetryDecision;
@@ -34,7 +35,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 	/** Whether the item's success was undone, because its transaction rolled back. */
 	private boolean rolledBack;
 
-	private @Nullable String result;
+	private @Nullable Form result;
 
 	private @Nullable Throwable error;
 
@@ -72,7 +73,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 
 	@Override
 	public void succeed(@Nullable Object result) {
-		String overflow = storeSuccess(result);
+		Form overflow = storeSuccess(result);
 		if (overflow != null) {
 			this.results.recordNow(this.attempt, overflow);
 		}
@@ -84,11 +85,11 @@ final class BatchItem implements JobItem<@Nullable Object> {
 	 * @return {@code null} normally; the result as JSON text if it exceeds the budget, so
 	 * that the caller must store it now
 	 */
-	private synchronized @Nullable String storeSuccess(@Nullable Object result) {
+	private synchronized @Nullable Form storeSuccess(@Nullable Object result) {
 		requireOpen();
-		String json;
+		Form form;
 		try {
-			json = ResultJson.of(this.attempt, result);
+			form = ResultJson.of(this.attempt, result);
 		}
 		catch (RuntimeException ex) {
 			fail(ex);
@@ -96,12 +97,12 @@ final class BatchItem implements JobItem<@Nullable Object> {
 		}
 		boolean transactional = this.attempt.definition().transactional();
 		boolean inTransaction = TransactionSynchronizationManager.isActualTransactionActive();
-		if (json != null && !this.results.tryReserveMemory(json)) {
+		if (form != null && !this.results.tryReserveMemory(form.json())) {
 			if (transactional || inTransaction) {
-				throw this.results.resultTooLargeError(json);
+				throw this.results.resultTooLargeError(form.json());
 			}
 			this.hasResult = true;
-			return json;
+			return form;
 		}
 		if (!transactional && inTransaction && TransactionSynchronizationManager.isSynchronizationActive()) {
 			TransactionSynchronizationManager.registerSynchronization(new UndoOnRollback());
@@ -110,7 +111,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 			// that PostgreSQL turns into a rollback.
 			this.attempt.context().afterRollback(this::undoSuccess);
 		}
-		this.result = json;
+		this.result = form;
 		this.hasResult = true;
 		return null;
 	}
@@ -196,7 +197,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 					+ "back; call fail, or call succeed after the commit");
 		}
 		return (this.error != null) ? RetryDecision.resultOfFailure(this.error, this.attempt, duration)
-				: AttemptResult.succeeded(this.attempt, this.result, duration);
+				: AttemptResult.returned(this.attempt, this.result, duration);
 	}
 
 	@Override

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.json.ReadBack.Form;
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
@@ -51,9 +52,9 @@ final class BatchResults {
 	 * returns. Blocks the handler while too many results wait to be written to the
 	 * database.
 	 */
-	void recordNow(Attempt attempt, String result) {
+	void recordNow(Attempt attempt, Form result) {
 		if (attempt.stage().end()) {
-			this.recorder.record(AttemptResult.succeeded(attempt, result, duration()));
+			this.recorder.record(AttemptResult.returned(attempt, result, duration()));
 		}
 		while (this.recorder.isByteLimitReached() && !Thread.currentThread().isInterrupted()) {
 			LockSupport.parkNanos(RESULT_BUFFER_RECHECK_INTERVAL.toNanos());

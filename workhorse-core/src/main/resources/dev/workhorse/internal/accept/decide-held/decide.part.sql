@@ -18,11 +18,12 @@ request as materialized (
     cast(:key_hash as bytea[]), cast(:key_mode as text[]), cast(:key_scope as text[]), cast(:secret_tag as bytea[]),
     cast(:key_preview as text[]), cast(:key_length as bigint[]), cast(:key_fingerprint as bytea[]),
     cast(:key_window_ms as bigint[]), cast(:hold_ms as bigint[]), cast(:slot_ms as bigint[]),
-    cast(:max_delay_ms as bigint[]), cast(:preserve as boolean[]), cast(:follow_up as boolean[])
+    cast(:max_delay_ms as bigint[]), cast(:preserve as boolean[]), cast(:follow_up as boolean[]),
+    cast(:required_concurrency_key as text[]), cast(:required_type as text[])
   ) with ordinality as given (
     id, queue, type, payload, priority, concurrency_key, run_at, tags, options, trace_context,
     key_hash, key_mode, key_scope, secret_tag, key_preview, key_length, key_fingerprint,
-    key_window_ms, hold_ms, slot_ms, max_delay_ms, preserve, follow_up, ord
+    key_window_ms, hold_ms, slot_ms, max_delay_ms, preserve, follow_up, required_concurrency_key, required_type, ord
   )
 ),
 \ir held.part.sql,
@@ -50,6 +51,8 @@ cross join lateral (
   select case
     when accepted.id is not null then 'accepted'
     when judged.decision <> 'free' then judged.decision
+    when held.answer = 'throttled' and held.concurrency_key <> request.required_concurrency_key
+    then 'other_concurrency_key'
     else held.answer
   end as outcome
 ) as decided

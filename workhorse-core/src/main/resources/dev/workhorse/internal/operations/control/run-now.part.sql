@@ -32,7 +32,7 @@ rescheduling as (
 ),
 moved as (
   \ir ../../state/reschedule.part.sql,
-      -- With a fence above 0, a debounced job counts as started. The next request without the option followUp then gets
+      -- With a fence above 0, a debounced job counts as started. The next request with withoutFollowUp then gets
       -- a new job.
       fence = greatest(
         job_run.fence, case when rescheduling.key_mode = 'debounce' and job_run.after_id is null then 1 end

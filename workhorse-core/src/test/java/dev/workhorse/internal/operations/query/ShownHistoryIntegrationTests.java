@@ -124,7 +124,7 @@ class ShownHistoryIntegrationTests extends AbstractStoreTests {
 
 	@Test
 	void debouncedJobIsExplainedAsPendingOnlyUntilItHasBegun() {
-		EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset("k", HOUR));
+		EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset("k", HOUR).withoutFollowUp());
 		enqueue("busy", options);
 		database.clock().advance(HOUR);
 		assertThat(forecast()).isEqualTo("non-replaceable/window-elapsed-pending");

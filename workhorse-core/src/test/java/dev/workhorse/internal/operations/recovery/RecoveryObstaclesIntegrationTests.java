@@ -39,7 +39,8 @@ class RecoveryObstaclesIntegrationTests extends AbstractRecoveryTests {
 
 	private static final Duration HOUR = Duration.ofHours(1);
 
-	private static final EnqueueOptions DEBOUNCE = EnqueueOptions.debounce(Debounce.reset("key", HOUR));
+	private static final EnqueueOptions DEBOUNCE = EnqueueOptions
+		.debounce(Debounce.reset("key", HOUR).withoutFollowUp());
 
 	RecoveryObstaclesIntegrationTests() {
 		super(database);

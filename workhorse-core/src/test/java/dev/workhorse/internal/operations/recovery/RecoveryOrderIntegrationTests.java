@@ -103,7 +103,7 @@ class RecoveryOrderIntegrationTests extends AbstractRecoveryTests {
 	@ParameterizedTest
 	@EnumSource
 	void jobThatWasRunNowIsNotRecoveredAfterANewerRequest(Recovery recovery) {
-		EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset("key", Duration.ofHours(1)));
+		EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset("key", Duration.ofHours(1)).withoutFollowUp());
 		UUID old = this.node.queue().enqueue("call", "old", options);
 		this.jobs.runNow(old, ADA);
 		runDue();
@@ -178,7 +178,8 @@ class RecoveryOrderIntegrationTests extends AbstractRecoveryTests {
 	@EnumSource
 	void debouncedJobIsNotRecoveredAfterAnotherModeTookItsKey(Recovery recovery) {
 		UUID old = this.node.queue()
-			.enqueue("call", "old", EnqueueOptions.debounce(Debounce.reset("key", Duration.ofHours(1))));
+			.enqueue("call", "old",
+					EnqueueOptions.debounce(Debounce.reset("key", Duration.ofHours(1)).withoutFollowUp()));
 		advanceAndRun(Duration.ofHours(1));
 		assertReplaced(recovery, old, this.node.queue().enqueue("call", "new", EnqueueOptions.idempotencyKey("key")));
 	}

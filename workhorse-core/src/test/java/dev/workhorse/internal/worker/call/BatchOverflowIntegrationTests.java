@@ -10,6 +10,7 @@ import dev.workhorse.InvalidRequestException;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobItem;
 import dev.workhorse.internal.json.HeapShare;
+import dev.workhorse.internal.json.ReadBack.Form;
 import dev.workhorse.internal.worker.AbstractPartsTests;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
@@ -97,7 +98,8 @@ class BatchOverflowIntegrationTests extends AbstractPartsTests {
 		Collections.nCopies(100, large).forEach(this.recorder::record);
 		Attempt attempt = attempt();
 		attempt.stage().begin();
-		Thread handler = new Thread(() -> new BatchResults(new BatchBudget(1), this.recorder).recordNow(attempt, "1"));
+		Thread handler = new Thread(
+				() -> new BatchResults(new BatchBudget(1), this.recorder).recordNow(attempt, new Form("1", null)));
 		handler.setDaemon(true);
 		handler.start();
 		Polling.await("the handler waits").until(() -> handler.getState() == Thread.State.TIMED_WAITING);

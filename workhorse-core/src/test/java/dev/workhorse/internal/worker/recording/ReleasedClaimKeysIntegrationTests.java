@@ -58,7 +58,8 @@ class ReleasedClaimKeysIntegrationTests {
 	@ParameterizedTest
 	@CsvSource({ "nothing, NON_REPLACEABLE", "abort, ACCEPTED", "stop, ACCEPTED" })
 	void debouncedRequestAfterTheWindowIsDroppedOnlyIfTheJobNeverBegan(String before, EnqueueOutcome outcome) {
-		EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset(this.name, Duration.ofMinutes(1)))
+		EnqueueOptions options = EnqueueOptions
+			.debounce(Debounce.reset(this.name, Duration.ofMinutes(1)).withoutFollowUp())
 			.queue(this.name);
 		UUID id = request(options).jobId();
 		database.clock().advance(Duration.ofMinutes(2));

@@ -24,17 +24,4 @@ public record GoLiveProperties(@DefaultValue List<String> accept) {
 		return Binder.get(environment).bindOrCreate(PREFIX, GoLiveProperties.class);
 	}
 
-	/**
-	 * Return a warning for each accepted name that no check has.
-	 */
-	public List<String> warnings() {
-		List<String> known = GoLive.CHECKS.stream().map(Check::name).toList();
-		return this.accept.stream()
-			.filter((name) -> !name.isEmpty() && !known.contains(name))
-			.distinct()
-			.map((name) -> "Unknown check '%s' in '%s' is ignored. Use one of: %s.".formatted(name, ACCEPT,
-					String.join(", ", known)))
-			.toList();
-	}
-
 }

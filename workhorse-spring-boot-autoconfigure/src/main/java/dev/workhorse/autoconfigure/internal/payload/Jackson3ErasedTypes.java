@@ -26,14 +26,12 @@ import tools.jackson.databind.util.NameTransformer;
  */
 final class Jackson3ErasedTypes extends ValueSerializerModifier {
 
-	private final ErasedTypes erasedTypes = new ErasedTypes();
-
 	@Override
 	public ValueSerializer<?> modifySerializer(SerializationConfig config, BeanDescription.Supplier bean,
 			ValueSerializer<?> serializer) {
 		JsonTypeInfo.Value typeInfo = config.getAnnotationIntrospector()
 			.findPolymorphicTypeInfo(config, bean.getClassInfo());
-		if (ErasedTypes.canLoseTypeId(typeInfo) && serializer instanceof BeanSerializerBase plain) {
+		if (ErasedTypes.canAddTypeId(typeInfo) && serializer instanceof BeanSerializerBase plain) {
 			return new TypeIdAddingSerializer(plain, bean.getType(), null);
 		}
 		return serializer;
@@ -42,7 +40,7 @@ final class Jackson3ErasedTypes extends ValueSerializerModifier {
 	private static @Nullable TypeSerializer withStoredTypeIdName(BeanSerializerBase bean,
 			@Nullable TypeSerializer typeId) {
 		if (typeId == null || typeId.getTypeInclusion() != JsonTypeInfo.As.PROPERTY) {
-			return typeId;
+			return null;
 		}
 		Set<String> written = new HashSet<>();
 		bean.properties().forEachRemaining((property) -> written.add(property.getName()));
@@ -65,7 +63,7 @@ final class Jackson3ErasedTypes extends ValueSerializerModifier {
 	/**
 	 * A serializer that adds the type id when Jackson would write the value without one.
 	 */
-	private final class TypeIdAddingSerializer extends ValueSerializer<Object> {
+	private static final class TypeIdAddingSerializer extends ValueSerializer<Object> {
 
 		private final BeanSerializerBase plain;
 
@@ -96,9 +94,7 @@ final class Jackson3ErasedTypes extends ValueSerializerModifier {
 
 		@Override
 		public void serialize(Object value, JsonGenerator generator, SerializationContext context) {
-			if (this.typeId == null || context.getAttribute(ErasedTypes.OMIT_TYPE_IDS) != null
-					|| !Jackson3ErasedTypes.this.erasedTypes.canWriteTypeIdOrWarn(this.type.getRawClass(),
-							this.typeId.getTypeInclusion())) {
+			if (this.typeId == null || context.getAttribute(ErasedTypes.OMIT_TYPE_IDS) != null) {
 				this.plain.serialize(value, generator, context);
 			}
 			else {

@@ -7,23 +7,26 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 import dev.workhorse.autoconfigure.internal.properties.WorkhorseProperties.Mapper;
+import dev.workhorse.autoconfigure.internal.storeddata.Jackson3ArrayOrder;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadException;
 import dev.workhorse.payload.PayloadMember;
 import dev.workhorse.payload.internal.CodecLog;
+import dev.workhorse.payload.internal.UnreadMembersException;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.NestedExceptionUtils;
 
 /**
  * The codec of an application that has both Jackson 2 and Jackson 3. One mapper writes
  * all JSON. That mapper also reads, unless it fails or the other mapper knows more of the
  * stored property names. If both know equally many names, each mapper's result is written
- * as JSON again, and the mapper that preserves more of the stored values is used. A
- * mapper that the application has chosen explicitly loses this last comparison only if it
- * changes the kind of a value, such as a number into a string.
+ * as JSON again, and the mapper that preserves more of the stored values is used. The
+ * writing mapper loses this last comparison only if it changes the kind of a value, such
+ * as a number into a string.
  */
 public final class TwoMappersCodec implements PayloadCodec {
 
@@ -33,18 +36,11 @@ public final class TwoMappersCodec implements PayloadCodec {
 
 	private final VersionedCodec jackson3;
 
-	private final boolean writerChosenExplicitly;
+	private final Mapper writer;
 
-	private volatile Mapper writer;
-
-	public TwoMappersCodec(PayloadCodec jackson2, PayloadCodec jackson3, @Nullable Mapper chosen) {
+	public TwoMappersCodec(PayloadCodec jackson2, PayloadCodec jackson3, Mapper writer) {
 		this.jackson2 = new VersionedCodec(2, jackson2, new DeclaredPropertyNames(jackson2));
 		this.jackson3 = new VersionedCodec(3, jackson3, new DeclaredPropertyNames(jackson3));
-		this.writerChosenExplicitly = chosen != null;
-		this.writer = (chosen != null) ? chosen : Mapper.JACKSON3;
-	}
-
-	void writeWith(Mapper writer) {
 		this.writer = writer;
 	}
 
@@ -64,6 +60,11 @@ public final class TwoMappersCodec implements PayloadCodec {
 	@Override
 	public void writeTo(@Nullable Object value, Writer target) throws IOException {
 		writingCodec().codec().writeTo(value, target);
+	}
+
+	@Override
+	public List<Function<Object, String>> fullerWriters() {
+		return writingCodec().codec().fullerWriters();
 	}
 
 	@Override
@@ -107,27 +108,6 @@ public final class TwoMappersCodec implements PayloadCodec {
 		return writingCodec().codec().members(type);
 	}
 
-	/**
-	 * Return the mapper that wrote stored JSON, or {@code null} if both fit equally well.
-	 */
-	@Nullable Mapper detectWritingMapper(String json, Type type, boolean byNamesOnly) {
-		BiPredicate<ReadOutcome, ReadOutcome> beats = (byNamesOnly) ? ReadOutcome::knowsMoreNames
-				: this::shouldPreferOther;
-		ReadOutcome two = this.jackson2.read(json, type);
-		ReadOutcome three = this.jackson3.read(json, type);
-		if (beats.test(two, three)) {
-			return Mapper.JACKSON2;
-		}
-		return (beats.test(three, two)) ? Mapper.JACKSON3 : null;
-	}
-
-	/**
-	 * Return whether the two mappers expect different names for the properties of a type.
-	 */
-	boolean propertyNamesDiffer(Type type) {
-		return !this.jackson2.names().of(type).keySet().equals(this.jackson3.names().of(type).keySet());
-	}
-
 	private @Nullable Object read(String json, Type type, Function<PayloadCodec, @Nullable Object> reader) {
 		ReadOutcome own = writingCodec().read(json, type, reader);
 		if (own.unknownNames() == 0 && own.missingValues() == 0) {
@@ -145,13 +125,21 @@ public final class TwoMappersCodec implements PayloadCodec {
 	}
 
 	private boolean shouldPreferOther(ReadOutcome other, ReadOutcome own) {
+		if (own.failure() instanceof UnreadMembersException && other.failure() == null && other.knowsMoreNames(own)) {
+			return true;
+		}
+		if (own.failure() != null && NestedExceptionUtils
+			.getMostSpecificCause(own.failure()) instanceof Jackson3ArrayOrder.UnknownOrderException) {
+			// Jackson 2 would read every element, but into another member.
+			return false;
+		}
 		// If one of the two Jackson mappers could not read the JSON, prefer the second
 		// mapper only if its result contains every stored value. A failure is safer than
 		// an incomplete payload, because the attempt is retried.
 		if (own.failure() != null || other.failure() != null) {
 			return other.missingValues() == 0;
 		}
-		if ((this.writerChosenExplicitly && !own.changesKind()) || other.unknownNames() != own.unknownNames()) {
+		if (!own.changesKind() || other.unknownNames() != own.unknownNames()) {
 			return other.knowsMoreNames(own);
 		}
 		return isCountedAndLower(other.missingValues(), own.missingValues());
@@ -171,10 +159,6 @@ public final class TwoMappersCodec implements PayloadCodec {
 	 */
 	private record VersionedCodec(int version, PayloadCodec codec, DeclaredPropertyNames names) {
 
-		ReadOutcome read(String json, Type type) {
-			return read(json, type, (each) -> each.read(json, type));
-		}
-
 		ReadOutcome read(String json, Type type, Function<PayloadCodec, @Nullable Object> reader) {
 			Object value;
 			try {
@@ -185,7 +169,12 @@ public final class TwoMappersCodec implements PayloadCodec {
 						false);
 			}
 			try {
-				JsonShape written = new JsonShape(this.codec.write(value));
+				String again = this.codec.write(value);
+				if (again.equals(json)) {
+					// Each request's read-back ends here.
+					return new ReadOutcome(value, null, 0, 0, false);
+				}
+				JsonShape written = new JsonShape(again);
 				JsonShape stored = new JsonShape(json);
 				Set<String> unknown = new HashSet<>(stored.propertyNames());
 				unknown.removeAll(written.propertyNames());

@@ -25,27 +25,36 @@ final class JsonColumns {
 	/** The codes of Hibernate's {@code SqlTypes.JSON} and {@code JSON_ARRAY}. */
 	private static final Set<Integer> JSON_SQL_TYPE_CODES = Set.of(3001, 3018);
 
+	/** Annotations with which something else than Hibernate's Jackson maps a column. */
+	private static final List<String> OTHER_MAPPINGS = List.of("jakarta.persistence.Convert",
+			"jakarta.persistence.Embedded", "jakarta.persistence.Transient", "org.hibernate.annotations.Type");
+
 	private JsonColumns() {
 	}
 
 	static List<String> needingJackson3(Class<?> entity) {
 		List<String> columns = new ArrayList<>();
 		for (Field field : entity.getDeclaredFields()) {
-			if (isJson(field) && needsJackson3(ResolvableType.forField(field), new HashSet<>())) {
+			if (isMappedByJackson(field, field.getType())
+					&& needsJackson3(ResolvableType.forField(field), new HashSet<>())) {
 				columns.add(entity.getSimpleName() + "." + field.getName());
 			}
 		}
 		for (Method getter : entity.getDeclaredMethods()) {
-			if (isJson(getter) && needsJackson3(ResolvableType.forMethodReturnType(getter), new HashSet<>())) {
+			if (isMappedByJackson(getter, getter.getReturnType())
+					&& needsJackson3(ResolvableType.forMethodReturnType(getter), new HashSet<>())) {
 				columns.add(entity.getSimpleName() + "." + getter.getName() + "()");
 			}
 		}
 		return columns;
 	}
 
-	private static boolean isJson(AnnotatedElement attribute) {
-		MergedAnnotation<?> code = MergedAnnotations.from(attribute).get("org.hibernate.annotations.JdbcTypeCode");
-		return code.isPresent() && JSON_SQL_TYPE_CODES.contains(code.getInt("value"));
+	private static boolean isMappedByJackson(AnnotatedElement attribute, Class<?> type) {
+		MergedAnnotations annotations = MergedAnnotations.from(attribute);
+		MergedAnnotation<?> code = annotations.get("org.hibernate.annotations.JdbcTypeCode");
+		return code.isPresent() && JSON_SQL_TYPE_CODES.contains(code.getInt("value"))
+				&& OTHER_MAPPINGS.stream().noneMatch(annotations::isPresent)
+				&& !MergedAnnotations.from(type).isPresent("jakarta.persistence.Embeddable");
 	}
 
 	private static boolean needsJackson3(ResolvableType type, Set<Object> seen) {
@@ -63,7 +72,7 @@ final class JsonColumns {
 			return false;
 		}
 		Stream<ResolvableType> fields = Stream.of(raw.getDeclaredFields())
-			.filter((field) -> !Modifier.isStatic(field.getModifiers()))
+			.filter((field) -> !Modifier.isStatic(field.getModifiers()) && !Modifier.isTransient(field.getModifiers()))
 			.map(ResolvableType::forField);
 		return directlyRequiresJackson3(raw)
 				|| Stream.concat(fields, Stream.of(type.getSuperType())).anyMatch((part) -> needsJackson3(part, seen));

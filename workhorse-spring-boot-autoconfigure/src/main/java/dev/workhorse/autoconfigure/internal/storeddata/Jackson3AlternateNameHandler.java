@@ -1,38 +1,24 @@
 package dev.workhorse.autoconfigure.internal.storeddata;
 
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.BiPredicate;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import dev.workhorse.internal.setup.SetupWarning;
-import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.internal.storeddata.EnumAndLocaleCorrector;
-import dev.workhorse.internal.storeddata.KnownNames;
 import dev.workhorse.internal.storeddata.PropertyNameMatcher;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JacksonModule;
+import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.BeanDeserializerBuilder;
 import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
-import tools.jackson.databind.deser.bean.BeanDeserializerBase;
-import tools.jackson.databind.deser.std.DelegatingDeserializer;
+import tools.jackson.databind.introspect.ClassIntrospector;
 import tools.jackson.databind.module.SimpleModule;
-import tools.jackson.databind.util.NameTransformer;
-import tools.jackson.databind.util.TokenBuffer;
-
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Lets Jackson 3 read JSON in which Jackson 2 has written property names or enum
@@ -54,9 +40,10 @@ public final class Jackson3AlternateNameHandler extends DeserializationProblemHa
 
 	/**
 	 * Return a module that makes Jackson report unknown properties to this handler, even
-	 * for classes that are annotated to ignore them.
+	 * for classes that are annotated to ignore them, and tells the matcher which
+	 * properties each class declares.
 	 */
-	public static JacksonModule unknownPropertyReportingModule() {
+	public JacksonModule unknownPropertyReportingModule() {
 		return new SimpleModule("workhorse-unknown-properties")
 			.setDeserializerModifier(new ValueDeserializerModifier() {
 
@@ -70,45 +57,20 @@ public final class Jackson3AlternateNameHandler extends DeserializationProblemHa
 							&& config.getProblemHandlers().next() == null) {
 						builder.setIgnoreUnknownProperties(false);
 					}
+					Set<String> declared = new HashSet<>();
+					bean.get().findProperties().forEach((property) -> declared.add(property.getName()));
+					if (builder.getBuildMethod() != null) {
+						JavaType built = builder.getBuildMethod().getType();
+						ClassIntrospector classes = config.classIntrospectorInstance().forOperation(config);
+						classes.introspectForDeserialization(built, classes.introspectClassAnnotations(built))
+							.findProperties()
+							.forEach((property) -> declared.add(property.getName()));
+					}
+					Jackson3AlternateNameHandler.this.propertyNameMatcher.recordDeclared(bean.getBeanClass(), declared);
 					return builder;
 				}
 
 			});
-	}
-
-	/**
-	 * Return a module that renames stored properties to the names which the class
-	 * expects. It is used when the JSON is read a second time, after the first reading
-	 * has found differently spelled names.
-	 */
-	public JacksonModule propertyRenamingModule(BiPredicate<BeanDeserializerBase, BeanDescription> hasFixedMembers) {
-		return new SimpleModule("workhorse-respeller").setDeserializerModifier(new ValueDeserializerModifier() {
-
-			@Override
-			public ValueDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription.Supplier bean,
-					ValueDeserializer<?> deserializer) {
-				return (deserializer instanceof BeanDeserializerBase plain && hasFixedMembers.test(plain, bean.get())
-						&& plain.properties().hasNext())
-								? new PropertyRenamingDeserializer(plain, knownPropertyNames(config, bean.get(), plain))
-								: deserializer;
-			}
-
-		});
-	}
-
-	private static KnownNames knownPropertyNames(DeserializationConfig config, BeanDescription bean,
-			BeanDeserializerBase plain) {
-		Set<String> others = new HashSet<>();
-		bean.findProperties().forEach((property) -> others.add(property.getName()));
-		others.addAll(bean.getIgnoredPropertyNames());
-		JsonIgnoreProperties.Value ignored = config.getDefaultPropertyIgnorals(bean.getBeanClass(),
-				bean.getClassInfo());
-		if (ignored != null) {
-			others.addAll(ignored.getIgnored());
-		}
-		plain.properties()
-			.forEachRemaining((each) -> each.findAliases(config).forEach((alias) -> others.add(alias.getSimpleName())));
-		return KnownNames.of(plain.handledType(), plain.getKnownPropertyNames(), others);
 	}
 
 	@Override
@@ -129,73 +91,8 @@ public final class Jackson3AlternateNameHandler extends DeserializationProblemHa
 			return false;
 		}
 		Class<?> type = (bean instanceof Class<?> declared) ? declared : bean.getClass();
-		if (this.propertyNameMatcher.recordUnknown(type, name, deserializer::getKnownPropertyNames)) {
-			reportOverlookedField(type, name);
-		}
+		this.propertyNameMatcher.recordUnknown(type, name, deserializer::getKnownPropertyNames);
 		return false;
-	}
-
-	// Warns if a stored property matches a field that Jackson 3 does not read. Jackson 2
-	// finds accessors that Jackson 3 overlooks, such as getxPosition().
-	private static void reportOverlookedField(Class<?> type, String name) {
-		Field field = ReflectionUtils.findField(type, name);
-		if (field != null && (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0) {
-			SetupWarnings.shared()
-				.report(SetupWarning.UNREAD_JSON,
-						"Ignored the stored property '{}', because Jackson does not read that field of {}. "
-								+ "Add @JsonProperty or @JsonAlias with the stored name, or @JsonIgnore",
-						name, type.getName());
-		}
-	}
-
-	private final class PropertyRenamingDeserializer extends DelegatingDeserializer {
-
-		private final KnownNames names;
-
-		PropertyRenamingDeserializer(ValueDeserializer<?> plain, KnownNames names) {
-			super(plain);
-			this.names = names;
-		}
-
-		@Override
-		protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> plain) {
-			return new PropertyRenamingDeserializer(plain, this.names);
-		}
-
-		// Do not rename the properties of a @JsonUnwrapped object, because it also
-		// receives the properties of the enclosing object.
-		@Override
-		@SuppressWarnings("unchecked")
-		public ValueDeserializer<Object> unwrappingDeserializer(DeserializationContext context, NameTransformer names) {
-			return (ValueDeserializer<Object>) getDelegatee().unwrappingDeserializer(context, names);
-		}
-
-		@Override
-		public Object deserialize(JsonParser parser, DeserializationContext context) {
-			// If a type id was read first, the parser is already inside the object.
-			boolean within = parser.hasToken(JsonToken.PROPERTY_NAME);
-			if (!within && !parser.hasToken(JsonToken.START_OBJECT)) {
-				return super.deserialize(parser, context);
-			}
-			Map<String, TokenBuffer> members = new LinkedHashMap<>();
-			String name = (within) ? parser.currentName() : parser.nextName();
-			while (name != null) {
-				parser.nextToken();
-				members.put(name, context.bufferAsCopyOfValue(parser));
-				name = parser.nextName();
-			}
-			Jackson3AlternateNameHandler.this.propertyNameMatcher.renameToKnownNames(this.names, members);
-			try (TokenBuffer object = context.bufferForInputBuffering(parser)) {
-				object.writeStartObject();
-				for (Map.Entry<String, TokenBuffer> member : members.entrySet()) {
-					object.writeName(member.getKey());
-					object.append(member.getValue());
-				}
-				object.writeEndObject();
-				return super.deserialize(object.asParserOnFirstToken(context), context);
-			}
-		}
-
 	}
 
 }

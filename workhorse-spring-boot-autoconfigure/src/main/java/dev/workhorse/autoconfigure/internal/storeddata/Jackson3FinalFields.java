@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.workhorse.payload.internal.CodecLog;
@@ -116,6 +117,23 @@ public final class Jackson3FinalFields extends ValueDeserializerModifier {
 		catch (RuntimeException ex) {
 			return false;
 		}
+	}
+
+	/**
+	 * Whether JSON has every value of the stored JSON in its place. It may have further
+	 * members.
+	 */
+	public static boolean containsValues(JsonNode json, JsonNode stored) {
+		if (stored.isObject()) {
+			return json.isObject() && stored.properties()
+				.stream()
+				.allMatch((member) -> containsValues(json.path(member.getKey()), member.getValue()));
+		}
+		if (stored.isArray()) {
+			return json.isArray() && json.size() == stored.size()
+					&& IntStream.range(0, stored.size()).allMatch((i) -> containsValues(json.get(i), stored.get(i)));
+		}
+		return zeroIfEqual(json, stored) == 0 || (stored.isNull() && json.isMissingNode());
 	}
 
 	private JsonNode toJsonTree(@Nullable Object value) {

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 
 import dev.workhorse.autoconfigure.TestJobStore;
-import dev.workhorse.autoconfigure.internal.PropertyWarnings;
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.runtime.CleanUps;
 import dev.workhorse.runtime.Workhorse;
@@ -71,7 +70,7 @@ class GoLiveIntegrationTests {
 	}
 
 	@Test
-	void acceptedCheckIsNotOpenAndAnUnknownNameWarns(CapturedOutput output) {
+	void acceptedCheckIsNotOpenAndAMisspeltOneStaysOpen() {
 		this.application.withConfiguration(AutoConfigurations.of(EndpointAutoConfiguration.class))
 			.withPropertyValues("management.endpoints.web.exposure.include=workhorse",
 					"workhorse.go-live.accept=primary, retention,metrcs")
@@ -81,11 +80,6 @@ class GoLiveIntegrationTests {
 				assertThat(answer.status("retention")).isEqualTo("met");
 				assertThat(answer.open()).contains("metrics").hasSize((int) answer.report().open());
 				assertThat(answer.names()).as("without a web server").doesNotContain("login");
-				assertThat(context.getBean(PropertyWarnings.class).messages()).singleElement()
-					.asString()
-					.startsWith(
-							"Unknown check 'metrcs' in 'workhorse.go-live.accept' is ignored. Use one of: login, metrics");
-				assertThat(output).containsPattern("WARN.*Unknown check 'metrcs'");
 			});
 	}
 

@@ -12,6 +12,7 @@ import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.event.DurableEventListener;
+import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.recurring.Recurring;
@@ -20,20 +21,19 @@ import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.event.EventListener;
+import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,7 +42,6 @@ import static org.assertj.core.api.Assertions.assertThatException;
 /**
  * Tests for placeholders, lazy beans, and events during startup and shutdown.
  */
-@ExtendWith(OutputCaptureExtension.class)
 class AnnotatedBeansIntegrationTests {
 
 	@AutoClose
@@ -53,9 +52,9 @@ class AnnotatedBeansIntegrationTests {
 	private final ApplicationContextRunner application = TestJobStore.application(this.database);
 
 	@Test
-	void annotationsResolvePlaceholdersAndExpressions(CapturedOutput output) {
+	void annotationsResolvePlaceholdersAndExpressions() {
 		this.application.withUserConfiguration(Configured.class)
-			.withPropertyValues("q=mail", "ttl=90d", "workhorse.retention.failed=30")
+			.withPropertyValues("q=mail", "ttl=90d")
 			.run((context) -> {
 				context.publishEvent(new Notice("a"));
 				assertThat(this.jdbc.queryForList("select type from workhorse.job where queue = 'mail'", String.class))
@@ -75,10 +74,6 @@ class AnnotatedBeansIntegrationTests {
 					.untilAsserted(() -> assertThat(this.jdbc
 						.queryForList("select queue from workhorse.job where type = 'subscriber'", String.class))
 						.containsExactly("MAIL"));
-				assertThat(output).contains("'${name}'\" is used as written", "read as 30 milliseconds");
-				assertThat(context.getBean(HealthIndicator.class).health().getDetails().get("propertyWarnings"))
-					.asString()
-					.contains("workhorse.retention.failed");
 			});
 	}
 
@@ -88,6 +83,46 @@ class AnnotatedBeansIntegrationTests {
 			.withPropertyValues("q=mail")
 			.run((context) -> assertThat(context).getFailure()
 				.hasMessageContainingAll("Configured.invoice", "'ttl' must be resolvable", "${ttl}"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(
+			classes = { UndefinedFilter.class, UndefinedType.class, UndefinedId.class, UndefinedBesideLiteral.class })
+	void undefinedPlaceholderFailsTheStartUntilItIsDefined(Class<?> handler) {
+		ApplicationContextRunner lenient = this.application.withUserConfiguration(handler);
+		for (ApplicationContextRunner runner : List.of(lenient,
+				lenient.withBean(PropertySourcesPlaceholderConfigurer.class))) {
+			runner.run((context) -> assertThat(context).getFailure()
+				.hasMessageContainingAll("must be resolvable", "'name'", "write \\\\${ instead of ${"));
+			runner.withPropertyValues("name=welcome").run((context) -> assertThat(context).hasNotFailed());
+		}
+	}
+
+	@Test
+	void literalTextKeepsItsBraces() {
+		ApplicationContextRunner lenient = this.application.withUserConfiguration(Literal.class);
+		for (ApplicationContextRunner runner : List.of(lenient,
+				lenient.withBean(PropertySourcesPlaceholderConfigurer.class))) {
+			runner.run((context) -> assertThat(context.getBean(JobHandlerBeans.class).get())
+				.extracting(HandlerDefinition::type)
+				.containsExactly("${a}.#{b}"));
+		}
+	}
+
+	@Test
+	void placeholderInTheNameOfAJobTypeFailsTheStart() {
+		this.application.withUserConfiguration(NamedByItsPayload.class)
+			.withPropertyValues("name=welcome")
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContainingAll("@JobType of " + Named.class.getName(), "name it in @JobHandler"));
+	}
+
+	@Test
+	void durationNeedsAUnitUnlessItIsZero() {
+		ApplicationContextRunner runner = this.application.withUserConfiguration(Retained.class);
+		runner.withPropertyValues("kept=30")
+			.run((context) -> assertThat(context).getFailure().hasMessageContainingAll("failedRetention", "90d"));
+		runner.withPropertyValues("kept=0").run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	@Test
@@ -155,8 +190,68 @@ class AnnotatedBeansIntegrationTests {
 		}
 
 		@JobHandler(value = "subscriber", event = "${q}.sent", eventQueue = "#{'${q}'.toUpperCase()}",
-				filter = "/template = '${name}'")
+				filter = "/template = '\\${name}'")
 		void subscribe() {
+		}
+
+	}
+
+	static class UndefinedFilter {
+
+		@JobHandler(value = "subscriber", event = "sent", filter = "/template = '${name}'")
+		void subscribe() {
+		}
+
+	}
+
+	static class UndefinedType {
+
+		@JobHandler("${name}")
+		void handle() {
+		}
+
+	}
+
+	static class UndefinedId {
+
+		@DurableEventListener(id = "${name}")
+		void listen(Notice notice) {
+		}
+
+	}
+
+	static class UndefinedBesideLiteral {
+
+		@JobHandler("\\${literal}.${name}")
+		void handle() {
+		}
+
+	}
+
+	static class Literal {
+
+		@JobHandler("\\${a}.#{'#'}{b}")
+		void handle() {
+		}
+
+	}
+
+	@JobType("${name}")
+	record Named(int id) {
+	}
+
+	static class NamedByItsPayload {
+
+		@JobHandler
+		void handle(Named payload) {
+		}
+
+	}
+
+	static class Retained {
+
+		@JobHandler(value = "retained", failedRetention = "${kept}")
+		void handle() {
 		}
 
 	}

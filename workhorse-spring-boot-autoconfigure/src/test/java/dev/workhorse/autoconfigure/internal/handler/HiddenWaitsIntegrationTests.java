@@ -21,7 +21,6 @@ import org.aspectj.lang.annotation.Aspect;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,8 +33,6 @@ import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.resilience.annotation.ConcurrencyLimitBeanPostProcessor;
@@ -50,7 +47,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Each advice records "done" after its call, so a hidden wait records it twice.
  */
-@ExtendWith(OutputCaptureExtension.class)
 @Tag(Kind.EXHAUSTIVE)
 class HiddenWaitsIntegrationTests {
 
@@ -93,17 +89,15 @@ class HiddenWaitsIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "none", "" })
-	void settingCanHideWaitsFromNoAdvice(String value, CapturedOutput output) {
+	void settingCanHideWaitsFromNoAdvice(String value) {
 		assertThat(run(Counts.class, SETTING + value)).isEqualTo("threw work done");
 		assertThat(run(OnlyCounts.class, SETTING + value)).isEqualTo("threw work");
-		assertThat(output).doesNotContain("hide-waits-from");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "dev.workhorse", "HERE$Acts", "HERE.Acts", "HERE.Acts.around" })
-	void settingNamesAPackageClassOrMethod(String name, CapturedOutput output) {
+	void settingNamesAPackageClassOrMethod(String name) {
 		assertThat(run(Acts.class, SETTING + name.replace("HERE", HERE))).isEqualTo("done work done");
-		assertThat(output).doesNotContain("hide-waits-from");
 	}
 
 	@Test
@@ -111,13 +105,10 @@ class HiddenWaitsIntegrationTests {
 		assertThat(run(IsLambda.class, SETTING + IsLambda.class.getName())).isEqualTo("done work done");
 	}
 
-	@ParameterizedTest
-	@CsvSource({ "false, WARN", "true, INFO" })
-	void nameThatMatchesNothingIsReported(boolean lazyBean, String level, CapturedOutput output) {
+	@Test
+	void nodeWithoutTheNamedAdviceStarts() {
 		application(Counts.class).withPropertyValues(SETTING + HERE + ".Count")
-			.withBean(Other.class, Other::new, (definition) -> definition.setLazyInit(lazyBean))
 			.run((context) -> assertThat(context).hasNotFailed());
-		assertThat(output).containsPattern(level + ".*Count' in .* matches no advice.*Counts.around");
 	}
 
 	@Test
@@ -155,14 +146,6 @@ class HiddenWaitsIntegrationTests {
 		void sleep(JobContext job) {
 			job.sleep("nap", Duration.ofMillis(1));
 			seen.add("work");
-		}
-
-	}
-
-	static class Other {
-
-		@JobHandler("other")
-		void handle() {
 		}
 
 	}

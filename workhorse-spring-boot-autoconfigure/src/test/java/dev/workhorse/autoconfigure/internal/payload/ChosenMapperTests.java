@@ -42,7 +42,7 @@ class ChosenMapperTests {
 
 	private static final String CHOSEN = "workhorse.payload.mapper=jackson2";
 
-	private static final String PREFERRED = "spring.http.converters.preferred-json-mapper=jackson2";
+	private static final String OTHER = "workhorse.payload.mapper=jackson3";
 
 	private static final String SNAKE_CASE = "spring.jackson2.property-naming-strategy=SNAKE_CASE";
 
@@ -80,8 +80,7 @@ class ChosenMapperTests {
 
 	@Test
 	void otherMapperReadsAKindOfValueThatOnlyItWrites() {
-		PayloadCodec codec = codec("workhorse.payload.mapper=jackson3",
-				"spring.jackson2.serialization.write-dates-as-timestamps=true",
+		PayloadCodec codec = codec(OTHER, "spring.jackson2.serialization.write-dates-as-timestamps=true",
 				"spring.jackson2.deserialization.read-date-timestamps-as-nanoseconds=false");
 		assertThat(codec.read("{\"amount\":1250,\"at\":1767225600000,\"removed\":1}", Receipt.class))
 			.isEqualTo(new Receipt(AMOUNT, Instant.parse("2026-01-01T00:00:00Z")));
@@ -89,19 +88,19 @@ class ChosenMapperTests {
 
 	@Test
 	void otherMapperReadsIfTheChosenOneFails() {
-		PayloadCodec codec = codec("workhorse.payload.mapper=jackson3", "spring.jackson2.date-format=dd.MM.yyyy");
+		PayloadCodec codec = codec(OTHER, "spring.jackson2.date-format=dd.MM.yyyy");
 		assertThat(codec.read("\"01.01.1970\"", Date.class)).isEqualTo(Date.from(Instant.EPOCH));
 	}
 
 	@Test
-	void withoutAChoiceTheKindOfAValueStillShowsItsMapper() {
-		assertThat(codec(PREFERRED).read("{\"amount\":1250,\"month\":\"MARCH\",\"titles\":{}}", Rent.class))
+	void kindOfAValueShowsItsMapper() {
+		assertThat(codec(OTHER).read("{\"amount\":1250,\"month\":\"MARCH\",\"titles\":{}}", Rent.class))
 			.isEqualTo(new Rent(AMOUNT, Month.MARCH, Map.of()));
 	}
 
 	@Test
-	void withoutAChoiceBlankTextIsNoEvidence() {
-		PayloadCodec codec = codec(PREFERRED);
+	void blankTextIsNoEvidence() {
+		PayloadCodec codec = codec(OTHER);
 		assertThat(codec.read("{\"amount\":1250,\"month\":\"MARCH\",\"note\":\"\"}", Noted.class))
 			.isEqualTo(new Noted(AMOUNT, Month.MARCH, null));
 	}

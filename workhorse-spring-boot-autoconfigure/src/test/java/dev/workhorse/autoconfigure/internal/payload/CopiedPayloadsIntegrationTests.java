@@ -74,7 +74,7 @@ class CopiedPayloadsIntegrationTests {
 		long seed = TestSeed.or(this.jackson);
 		RandomValues draw = new RandomValues(new Random(seed));
 		for (int i = 0; i < TestSize.of(8, 100); i++) {
-			UUID original = node.enqueue(sample.name(), sample.payloads().apply(draw));
+			UUID original = node.enqueueJson(sample.name(), codec.write(sample.payloads().apply(draw)));
 			String stored = node.stored(original);
 			String edited = withOneMemberEdited(json.readTree(stored), sample, draw).toString();
 			assertThatNoException().as("seed %d: %s, edited to %s", seed, stored, edited).isThrownBy(() -> {
@@ -192,6 +192,13 @@ class CopiedPayloadsIntegrationTests {
 	}
 
 	@Test
+	void jobIsCopiedAlthoughAnApplicationCouldNotEnqueueItsClass() {
+		UUID original = node.enqueueJson("columns", "{\"widths\": {\"a\": 1}}");
+		assertSamePayload(node.copy("columns", original, node.stored(original)), original);
+		assertEditArrives("columns", original, node.stored(original).replace('1', '2'));
+	}
+
+	@Test
 	void computedMemberFollowsTheEdit() {
 		UUID original = node.enqueue("parcel", new Parcel("Rome", 5));
 		assertThat(node.stored(node.copy("parcel", original, node.stored(original).replace("5", "5000"))))
@@ -212,7 +219,15 @@ class CopiedPayloadsIntegrationTests {
 	}
 
 	private static void assertSamePayload(UUID copy, UUID expected) {
-		assertThat(node.run(copy)).usingRecursiveComparison().withStrictTypeChecking().isEqualTo(node.run(expected));
+		assertThat(node.run(copy)).usingRecursiveComparison()
+			.withStrictTypeChecking()
+			.withEqualsForType(CopiedPayloadsIntegrationTests::isSameNumber, Number.class)
+			.isEqualTo(node.run(expected));
+	}
+
+	// A Double of 2.0E7 in a map is stored as a whole number, also for an application.
+	private static boolean isSameNumber(Number actual, Number expected) {
+		return actual.equals(expected) || (actual instanceof Integer whole && expected.equals(whole.doubleValue()));
 	}
 
 	/**

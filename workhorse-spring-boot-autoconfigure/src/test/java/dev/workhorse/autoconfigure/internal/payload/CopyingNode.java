@@ -5,8 +5,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.util.RawValue;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.autoconfigure.internal.handler.SignalPayloadValidator;
 import dev.workhorse.handler.HandlerDefinition;
@@ -22,6 +20,7 @@ import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.TestDatabase;
 
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -45,6 +44,7 @@ final class CopyingNode implements AutoCloseable {
 		builder.handler(HandlerDefinition.of("keyed", SamplePayloads.KeyedLogin.class, this::receive));
 		builder.handler(HandlerDefinition.of("traced", SamplePayloads.Traced.class, this::receive));
 		builder.handler(HandlerDefinition.of("sealed", SamplePayloads.Sealed.class, this::receive));
+		builder.handler(HandlerDefinition.of("columns", ChangedMembersTests.Columns.class, this::receive));
 		this.workhorse = builder.build();
 		this.workhorse.start();
 	}
@@ -58,8 +58,14 @@ final class CopyingNode implements AutoCloseable {
 		return this.workhorse.queue().enqueue(type, payload);
 	}
 
+	/**
+	 * Store a job as an earlier release did, without reading its payload back.
+	 */
 	UUID enqueueJson(String type, String json) {
-		return enqueue(type, JsonNodeFactory.instance.rawValueNode(new RawValue(json)));
+		UUID job = enqueue(type, null);
+		new JdbcTemplate(this.database.dataSource())
+			.update("update workhorse.job set payload = cast(? as jsonb) where id = ?", json, job);
+		return job;
 	}
 
 	String stored(UUID job) {

@@ -161,8 +161,9 @@ class Jackson3PayloadCodecTests {
 					DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
 			.build();
 		for (PayloadCodec codec : List.of(this.codec, new Jackson3PayloadCodec(strict))) {
-			assertThat(codec.read("{\"id\":\"A-1\",\"removed\":{\"a\":1}}", Grown.class))
-				.isEqualTo(new Grown("A-1", false, 0, null));
+			assertThat(codec.read("{\"id\":\"A-1\"}", Grown.class)).isEqualTo(new Grown("A-1", false, 0, null));
+			assertThat(codec.read("{\"number\":1,\"price\":2,\"removed\":{\"a\":1}}", Line.class))
+				.isEqualTo(new Line(1, 2));
 		}
 	}
 

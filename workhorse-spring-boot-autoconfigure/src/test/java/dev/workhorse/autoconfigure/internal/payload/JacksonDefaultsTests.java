@@ -10,25 +10,26 @@ import java.util.function.Supplier;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dev.workhorse.autoconfigure.internal.properties.WorkhorseProperties.Mapper;
 import dev.workhorse.payload.PayloadCodec;
+import dev.workhorse.payload.PayloadException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.module.SimpleModule;
-import tools.jackson.databind.ser.std.ToStringSerializer;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests that a value arrives, or its loss is named, whichever of Spring Boot's mappers
- * writes it and whichever reads it.
+ * Tests that a value arrives, or is refused, whichever of Spring Boot's mappers writes it
+ * and whichever reads it.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class JacksonDefaultsTests {
@@ -77,13 +78,17 @@ class JacksonDefaultsTests {
 	}
 
 	@Test
-	void finalFieldThatCannotBeReadKeepsItsInitialValue(CapturedOutput output) {
-		for (int i = 0; i < 2; i++) {
-			assertThat(three.read("{\"id\":7,\"rule\":{}}", Priced.class)).usingRecursiveComparison()
-				.comparingOnlyFields("id")
-				.isEqualTo(Priced.of(7));
-		}
-		assertThat(output).containsOnlyOnce("Ignored the final fields").contains("Priced", "'rule'");
+	void finalFieldThatCannotBeReadKeepsItsInitialValue() {
+		assertThat(three.read("{\"id\":7,\"rule\":{}}", Priced.class)).extracting("id").isEqualTo(7);
+	}
+
+	@Test
+	void finalFieldThatCannotBeReadIsRefusedIfAnotherWouldBeLost() {
+		String json = "{\"id\":7,\"rule\":{},\"lines\":[\"s3cret\"]}";
+		assertThatExceptionOfType(PayloadException.class).isThrownBy(() -> three.read(json, PricedCart.class))
+			.withMessageContainingAll("'rule'", "@JsonIgnore")
+			.withMessageNotContaining("s3cret");
+		assertThat(three.read(json, CuredCart.class)).extracting("lines").isEqualTo(List.of("s3cret"));
 	}
 
 	@Test
@@ -92,41 +97,47 @@ class JacksonDefaultsTests {
 	}
 
 	@Test
-	void monthThatCountsFromZeroIsStoredAsBeforeAndReported(CapturedOutput output) {
-		assertThat(three.write(Month.MARCH)).isEqualTo("3");
-		PayloadCodec cured = new Jackson3PayloadCodec(JsonMapper.builderWithJackson2Defaults()
-			.addModule(new SimpleModule().addSerializer(Month.class, ToStringSerializer.instance))
-			.build());
-		assertThat(two.read(cured.write(Month.MARCH), Month.class)).isEqualTo(Month.MARCH);
-		assertThat(cured.read("2", Month.class)).isEqualTo(Month.MARCH);
-		assertThat(output).doesNotContain("WARN");
-
-		assertThat(threeLikeTwo.write(Month.MARCH)).isEqualTo("2");
+	void storedMonthNumberIsReadAsTheMapperCounts() {
+		assertThat(three.read("3", Month.class)).isEqualTo(Month.MARCH);
+		assertThat(two.read("3", Month.class)).isEqualTo(Month.MARCH);
+		assertThat(threeLikeTwo.read("2", Month.class)).isEqualTo(Month.MARCH);
 		assertThat(threeLikeTwo.writeEquivalents(Month.APRIL)).contains("3");
-		assertThat(output).containsOnlyOnce("read March as February").contains("ToStringSerializer");
+		assertThat(two.read("{\"month\":2}", Due.class)).isEqualTo(new Due(Month.MARCH));
+		assertThat(three.read("{\"month\":3}", Due.class)).isEqualTo(new Due(Month.MARCH));
 	}
 
 	@Test
-	void monthWithANumericShapeIsReported(CapturedOutput output) {
-		three.read(two.write(new Due(Month.MARCH)), Due.class);
-		assertThat(output).containsOnlyOnce("'month' of " + Due.class.getName());
+	void arrayWhoseOrderDependsOnTheJacksonIsRefusedUntilItIsDeclared() {
+		String json = two.write(new Point());
+		for (PayloadCodec codec : List.of(three, new TwoMappersCodec(two, three, Mapper.JACKSON3))) {
+			assertThatExceptionOfType(PayloadException.class).isThrownBy(() -> codec.read(json, Point.class))
+				.withMessageContaining("@JsonPropertyOrder");
+			assertThat(codec.read(json, OrderedPoint.class)).extracting("y", "x").containsExactly(1, 2);
+		}
 	}
 
 	@Test
-	void arrayWithoutADeclaredOrderIsReported(CapturedOutput output) {
+	void arrayThatBothJacksonsOrderAlikeIsRead() {
 		assertThat(three.read(two.write(new Pair(1, 2)), Pair.class)).isEqualTo(new Pair(1, 2));
-		assertThat(three.read(two.write(new OrderedPoint()), OrderedPoint.class)).usingRecursiveComparison()
-			.isEqualTo(new OrderedPoint());
-		assertThat(output).doesNotContain("WARN");
-		three.read(two.write(new Point()), Point.class);
-		assertThat(output).containsOnlyOnce(Point.class.getName() + " is stored as an array");
+		assertThat(three.read("[3,4]", AlphabeticPoint.class)).extracting("x", "y").containsExactly(3, 4);
+		assertThat(threeLikeTwo.read("[3,4]", Point.class)).extracting("y", "x").containsExactly(3, 4);
 	}
 
 	@Test
-	void propertyThatOnlyJackson2CanReadIsReported(CapturedOutput output) {
-		three.read(two.write(new Overlooked()), Overlooked.class);
-		assertThat(output).containsOnlyOnce("'lines' of " + Overlooked.class.getName())
-			.containsOnlyOnce("'xPosition', because Jackson does not read that field");
+	void propertyThatOnlyJackson2CanSetIsRefusedUntilItHasASetter() {
+		Map<String, String> stored = Map.of("'lines'", "{\"lines\":[\"tea\",\"milk\"]}", "'xPosition'",
+				"{\"xPosition\":5}");
+		stored.forEach((name, json) -> assertThatExceptionOfType(PayloadException.class)
+			.isThrownBy(() -> three.read(json, Overlooked.class))
+			.withMessageContainingAll(name, "setter", "@JsonProperty"));
+		assertThat(three.read(stored.get("'lines'"), Settable.class)).extracting("lines")
+			.isEqualTo(List.of("tea", "milk"));
+		assertThat(three.read(stored.get("'xPosition'"), Settable.class)).extracting("xPosition").isEqualTo(5);
+	}
+
+	@Test
+	void collectionWithoutASetterIsReadIfItHasTheStoredElementsAnyway() {
+		assertThat(three.read("{\"id\":7,\"lines\":[\"tea\"]}", Overlooked.class)).extracting("id").isEqualTo(7);
 	}
 
 	enum Speed {
@@ -193,6 +204,15 @@ class JacksonDefaultsTests {
 
 	}
 
+	@JsonFormat(shape = JsonFormat.Shape.ARRAY)
+	static class AlphabeticPoint {
+
+		public int x;
+
+		public int y;
+
+	}
+
 	@JsonPropertyOrder({ "y", "x" })
 	static class OrderedPoint extends Point {
 
@@ -245,10 +265,37 @@ class JacksonDefaultsTests {
 
 		public final Supplier<String> rule = String::new;
 
-		static Priced of(int id) {
-			Priced priced = new Priced();
-			priced.id = id;
-			return priced;
+	}
+
+	static class PricedCart extends Priced {
+
+		public final List<String> lines = new ArrayList<>();
+
+	}
+
+	static class CuredCart {
+
+		public int id;
+
+		@JsonIgnore
+		public final Supplier<String> rule = String::new;
+
+		public final List<String> lines = new ArrayList<>();
+
+	}
+
+	public static class Settable extends Overlooked {
+
+		@JsonProperty("lines")
+		public void setLines(List<String> lines) {
+			getLines().clear();
+			getLines().addAll(lines);
+		}
+
+		@Override
+		@JsonProperty("xPosition")
+		public void setxPosition(int xPosition) {
+			super.setxPosition(xPosition);
 		}
 
 	}

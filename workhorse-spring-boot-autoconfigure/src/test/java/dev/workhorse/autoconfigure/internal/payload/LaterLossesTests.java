@@ -3,85 +3,77 @@ package dev.workhorse.autoconfigure.internal.payload;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.workhorse.internal.json.RoundTripCheck;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.payload.PayloadCodec;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests losses that the first value of a class does not show.
  */
-@ExtendWith(OutputCaptureExtension.class)
 class LaterLossesTests {
 
-	private final PayloadCodec codec = new Jackson2PayloadCodec();
+	private final StoredValues stored = new StoredValues(new Jackson2PayloadCodec());
 
 	static List<Arguments> losses() {
 		Parcel plain = new Parcel(null, true);
 		Parcel coded = new Parcel("s3cret", true);
-		return List.of(Arguments.of(plain, coded, "[Parcel.code]"),
-				Arguments.of(plain, new Parcel(null, false), "[Parcel.insured]"),
-				Arguments.of(new Order(List.of()), new Order(List.of(plain, coded)), "[Order.parcels[].code]"),
-				Arguments.of(new Depot(Map.of()), new Depot(Map.of("a", plain, "b", coded)), "[Parcel.code]"),
-				Arguments.of(new Envelope<>(plain), new Envelope<>(coded), "[Parcel.code]"),
-				Arguments.of(List.of(plain), List.of(plain, coded), "[Parcel.code]"),
-				Arguments.of(new Receipt(0), new Receipt(7), "[Receipt.number]"));
+		return List.of(Arguments.of(plain, coded, "Parcel.code"),
+				Arguments.of(plain, new Parcel(null, false), "Parcel.insured"),
+				Arguments.of(new Order(List.of()), new Order(List.of(plain, coded)), "Parcel.code"),
+				Arguments.of(new Depot(Map.of()), new Depot(Map.of("a", plain, "b", coded)), "Parcel.code"),
+				Arguments.of(new Envelope<>(plain), new Envelope<>(coded), "Parcel.code"),
+				Arguments.of(List.of(plain), List.of(plain, coded), "Parcel.code"),
+				Arguments.of(new Shelf(Set.of(plain)), new Shelf(Set.of(plain, coded)), "Parcel.code"),
+				Arguments.of(new Receipt(0), new Receipt(7), "Receipt.number"));
 	}
 
 	@ParameterizedTest
 	@MethodSource("losses")
-	void lossIsReportedOnceWhenItFirstHappens(Object harmless, Object lossy, String path, CapturedOutput output) {
-		RoundTripCheck check = new RoundTripCheck(this.codec);
-		check.warnOnce(harmless);
-		check.warnOnce(harmless);
-		assertThat(output).doesNotContain("read back");
-		check.warnOnce(lossy);
-		assertThat(output).contains(path);
-		List.of(harmless, lossy).forEach(check::warnOnce);
-		assertThat(output).containsOnlyOnce("read back").doesNotContain("s3cret");
+	void lossIsRefusedWheneverItHappens(Object harmless, Object lossy, String member) {
+		for (int i = 0; i < 2; i++) {
+			this.stored.assertStoredAsWritten(harmless);
+			this.stored.assertRefused(lossy, member);
+		}
 	}
 
 	@Test
-	void furtherValuesAreNotReadBack() {
+	void eachSoundValueIsReadBackOnce() {
+		PayloadCodec codec = this.stored.codec();
 		AtomicInteger reads = new AtomicInteger();
-		RoundTripCheck check = new RoundTripCheck(new PayloadCodec() {
+		StoredValues counted = new StoredValues(new PayloadCodec() {
 
 			@Override
 			public String write(@Nullable Object value) {
-				return LaterLossesTests.this.codec.write(value);
+				return codec.write(value);
 			}
 
 			@Override
 			public @Nullable Object read(String json, Type type) {
 				reads.incrementAndGet();
-				return LaterLossesTests.this.codec.read(json, type);
+				return codec.read(json, type);
 			}
 
 		});
 		for (int i = 0; i < 100; i++) {
-			check.warnOnce(new Sound(i, (i % 2 == 0) ? null : "note"));
+			counted.assertStoredAsWritten(new Sound(i, (i % 2 == 0) ? null : "note"));
 		}
-		assertThat(reads).hasValue(1);
-		for (int i = 0; i < 100; i++) {
-			check.warnOnce(new Parcel("code " + i, true));
-		}
-		assertThat(reads).hasValue(3);
+		assertThat(reads).hasValue(100);
 	}
 
 	record Sound(int id, @Nullable String note) {
+	}
+
+	record Shelf(Set<Parcel> parcels) {
 	}
 
 	record Order(List<Parcel> parcels) {

@@ -6,28 +6,22 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Map;
 
 import javax.tools.ToolProvider;
 
-import dev.workhorse.internal.json.RoundTripCheck;
 import dev.workhorse.payload.Jackson2PayloadCodec;
-import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadException;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
-
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -38,7 +32,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 @ParameterizedClass
 @ValueSource(ints = { 2, 3 })
-@ExtendWith(OutputCaptureExtension.class)
 @Tag(Kind.EXHAUSTIVE)
 class LombokPayloadTests {
 
@@ -90,13 +83,11 @@ class LombokPayloadTests {
 	@AutoClose
 	private static URLClassLoader compiled;
 
-	private final PayloadCodec codec;
-
-	private final RoundTripCheck check;
+	private final StoredValues stored;
 
 	LombokPayloadTests(int jackson) {
-		this.codec = (jackson == 2) ? new Jackson2PayloadCodec() : new Jackson3PayloadCodec(new JsonMapper());
-		this.check = new RoundTripCheck(this.codec);
+		this.stored = new StoredValues(
+				(jackson == 2) ? new Jackson2PayloadCodec() : new Jackson3PayloadCodec(new JsonMapper()));
 	}
 
 	@BeforeAll
@@ -121,46 +112,32 @@ class LombokPayloadTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "bean", "built" })
-	void payloadArrivesWithoutAWarning(String name, CapturedOutput output) throws Exception {
-		Object payload = checked(name);
-		assertThat(this.codec.read(this.codec.write(payload), payload.getClass())).isEqualTo(payload);
-		assertThat(output).doesNotContain("read back");
+	@ValueSource(strings = { "bean", "built", "refused", "curedRefused", "curedGiven" })
+	void payloadArrives(String name) throws Exception {
+		this.stored.assertArrives(payload(name));
 	}
 
 	@Test
-	void builderThatJacksonDoesNotKnowIsReported(CapturedOutput output) throws Exception {
-		checked("unreadable");
-		assertThat(output).contains("Unreadable cannot be read back", "@Jacksonized", "jacksonVersion += 3");
+	void builderThatJacksonDoesNotKnowIsStoredForAHandlerOfAnotherClass() throws Exception {
+		Object payload = payload("unreadable");
+		String json = this.stored.json(payload);
+		assertThat(this.stored.codec().read(json, Map.class)).isEqualTo(Map.of("name", "tea", "count", 0));
+		assertThatExceptionOfType(PayloadException.class)
+			.isThrownBy(() -> this.stored.codec().read(json, payload.getClass()));
 	}
 
 	@Test
-	void fluentAccessorsAreRefused() {
-		assertThatExceptionOfType(PayloadException.class).isThrownBy(() -> checked("fluent"))
-			.withMessageContaining("Fluent.id");
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "refused", "given" })
-	void lostFlagIsReportedOnceWhicheverValueComesFirst(String first, CapturedOutput output) throws Exception {
-		for (String name : List.of(first, "refused", "given", "given")) {
-			checked(name);
-		}
-		assertThat(output).containsOnlyOnce("loses [Consent.isGiven]");
+	void fluentAccessorsAreRefused() throws Exception {
+		this.stored.assertRefused(payload("fluent"), "Fluent.id");
 	}
 
 	@Test
-	void flagWithTheRecommendedAnnotationArrives(CapturedOutput output) throws Exception {
-		checked("curedRefused");
-		Object given = checked("curedGiven");
-		assertThat(this.codec.read(this.codec.write(given), given.getClass())).isEqualTo(given);
-		assertThat(output).doesNotContain("read back");
+	void flagThatTheConstructorDoesNotGetIsRefused() throws Exception {
+		this.stored.assertRefused(payload("given"), "Consent.isGiven").withMessageContaining("@JsonProperty");
 	}
 
-	private Object checked(String name) throws ReflectiveOperationException {
-		Object payload = compiled.loadClass("Flags").getField(name).get(null);
-		this.check.checkPayload(payload, this.codec.write(payload));
-		return payload;
+	private static Object payload(String name) throws ReflectiveOperationException {
+		return compiled.loadClass("Flags").getField(name).get(null);
 	}
 
 }

@@ -5,6 +5,9 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.sql.Timestamp;
+import java.text.ParseException;
+import java.text.SimpleDateFormat;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
@@ -12,14 +15,15 @@ import java.time.temporal.ChronoUnit;
 import java.util.AbstractList;
 import java.util.Collections;
 import java.util.Date;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import com.fasterxml.jackson.annotation.JsonCreator;
@@ -31,36 +35,29 @@ import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
-import dev.workhorse.internal.json.RoundTripCheck;
 import dev.workhorse.payload.Jackson2PayloadCodec;
-import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationEvent;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests the warning for the settings that applications make for their HTTP responses.
+ * Tests that the settings for an application's HTTP responses change no payload.
  */
 @ParameterizedClass
 @ValueSource(ints = { 2, 3 })
-@ExtendWith(OutputCaptureExtension.class)
 @SuppressWarnings({ "JavaUtilDate", "NullOptional" })
 class MapperSettingsTests {
-
-	private static final String WARNING = "read back";
 
 	private static final Map<String, Object> NULL_ENTRY = Collections.singletonMap("s3cret", null);
 
@@ -71,149 +68,129 @@ class MapperSettingsTests {
 	}
 
 	@Test
-	void emptyListIsReportedOnceWhenItFirstOccurs(CapturedOutput output) {
-		RoundTripCheck check = checkWith("default-property-inclusion=non_empty");
-		check.warnOnce(new Order(List.of("book")));
-		assertThat(output).doesNotContain(WARNING);
-		check.warnOnce(new Order(List.of()));
-		check.warnOnce(List.of(new Order(Collections.emptyList())));
-		assertThat(output).containsOnlyOnce(WARNING)
-			.contains("[Order.items]", "new Jackson2PayloadCodec()", "first let stored jobs finish");
+	void emptyListArrives() {
+		StoredValues stored = storedWith("default-property-inclusion=non_empty");
+		stored.assertStoredAsWritten(new Order(List.of("book")));
+		stored.assertStoredAsWritten(new Order(null));
+		stored.assertArrives(new Order(List.of()));
+		assertThat(stored.json(List.of(new Order(List.of())))).isEqualTo("[{\"items\":[]}]");
 	}
 
 	@Test
-	void nullEntryIsReportedWithoutItsKeyWhereverTheMapIs(CapturedOutput output) {
-		RoundTripCheck check = checkWith("default-property-inclusion=non_null");
-		check.warnOnce(new Webhook(Map.of("id", 1, "labels", List.of())));
-		check.warnOnce(Map.of("id", 1, "labels", List.of()));
-		assertThat(output).doesNotContain(WARNING);
-		check.warnOnce(new Webhook(Map.of("commits", List.of(NULL_ENTRY))));
-		check.warnOnce(Map.of("id", 1, "commits", List.of(NULL_ENTRY)));
-		assertThat(output).contains("[Webhook.body]", "A Map loses null or empty entries").doesNotContain("s3cret");
+	void nullEntryArrivesWhereverTheMapIs() {
+		StoredValues stored = storedWith("default-property-inclusion=non_null");
+		stored.assertArrives(new Webhook(Map.of("commits", List.of(NULL_ENTRY))));
+		stored.assertArrives(new HashMap<>(Map.of("id", 1, "commits", List.of(NULL_ENTRY))));
 	}
 
 	@Test
-	void omittedValueThatLeavesAnInitialOneIsReported(CapturedOutput output) {
-		RoundTripCheck check = checkWith("default-property-inclusion=non_default");
+	void omittedValueDoesNotLeaveAnInitialOne() {
 		Settings settings = new Settings();
-		check.warnOnce(settings);
-		assertThat(output).doesNotContain(WARNING);
 		settings.currency = null;
 		settings.retries = 0;
-		check.warnOnce(settings);
-		assertThat(output).contains("[Settings.currency, Settings.retries]");
+		assertThat(storedWith("default-property-inclusion=non_default").received(settings)).usingRecursiveComparison()
+			.isEqualTo(settings);
 	}
 
 	@Test
-	void roundingIsReportedForAMemberAndForAStepsResult(CapturedOutput output) {
-		RoundTripCheck check = checkWith(BigDecimal.class,
+	void roundingIsRefusedForAMemberAndForAStepsResult() {
+		StoredValues stored = storedWith(BigDecimal.class,
 				(amount) -> amount.setScale(2, RoundingMode.HALF_UP).toString());
-		check.warnOnce(new Envelope<>(new Price(new BigDecimal("0.0400"))));
-		check.warnOnce(new BigDecimal("1.5"));
-		assertThat(output).doesNotContain(WARNING);
-		check.warnOnce(new Envelope<>(new Price(new BigDecimal("0.0449"))));
-		check.warnOnce(new BigDecimal("0.0449"));
-		assertThat(output).contains("[Price.amount]", "A BigDecimal loses digits").doesNotContain("0.0449");
+		stored.assertStoredAsWritten(new Envelope<>(new Price(new BigDecimal("0.0400"))));
+		stored.assertStoredAsWritten(new BigDecimal("1.5"));
+		stored.assertRefused(new Envelope<>(new Price(new BigDecimal("0.0449"))), "Price.amount");
+		stored.assertRefused(new BigDecimal("0.0449"), "The BigDecimal").withMessageNotContaining("0.04");
 	}
 
 	@Test
-	void maskIsReportedEvenIfTheFirstPayloadHasNothingToMask(CapturedOutput output) {
-		RoundTripCheck check = checkWith();
-		check.warnOnce(new Payout(null));
-		assertThat(output).doesNotContain(WARNING);
-		check.warnOnce(new Payout("s3cret"));
-		assertThat(output).contains("[Payout.iban]").doesNotContain("s3cret");
+	void maskIsRefusedEvenIfTheFirstPayloadHasNothingToMask() {
+		StoredValues stored = storedWith();
+		stored.assertArrives(new Payout(null));
+		stored.assertRefused(new Payout("s3cret"), "Payout.iban");
 	}
 
 	@Test
-	void formatsThatCutTimesAreReported(CapturedOutput output) {
-		RoundTripCheck dates = checkWith("date-format=yyyy-MM-dd HH:mm:ss");
-		RoundTripCheck times = checkWith(LocalDateTime.class,
-				(time) -> time.truncatedTo(ChronoUnit.SECONDS).toString());
-		LocalDateTime noon = LocalDateTime.parse("2027-01-01T12:00");
-		dates.warnOnce(new Legacy(new Date(1_000)));
-		times.warnOnce(new Visit(noon));
-		assertThat(output).doesNotContain(WARNING);
-		dates.warnOnce(new Legacy(new Date(1_001)));
-		times.warnOnce(new Visit(noon.plusNanos(1)));
-		assertThat(output).contains("[Legacy.at]", "[Visit.at]");
+	void maskIsRefusedInSetsAndMaps() {
+		StoredValues stored = storedWith(String.class, (text) -> text.substring(0, 1));
+		stored.assertRefused(new Labels(Set.of("s3cret", "other")), "Labels.names");
+		stored.assertRefused(new Webhook(Map.of("s3cret", "s3cret")), "Webhook.body");
 	}
 
 	@Test
-	void formatThatCutsSecondsIsReported(CapturedOutput output) {
-		RoundTripCheck check = checkWith(LocalDateTime.class,
+	void dateFormatCutsNoTimeAndLeavesOtherTimesAlone() {
+		StoredValues stored = storedWith("date-format=yyyy-MM-dd HH:mm:ss");
+		stored.assertStoredAsWritten(new Legacy(new Date(1_000), Instant.EPOCH));
+		stored.assertArrives(new Legacy(new Date(1_001), Instant.EPOCH));
+		assertThat(stored.json(new Legacy(new Date(1_001), Instant.EPOCH))).contains("1970-01-01T00:00:00Z");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "yyyy-MM-dd'T'HH:mm:ss.SSSXXX", "yyyy-MM-dd'T'HH:mm:ss.SSS'Z'", "yyyy-MM-dd" })
+	void fineTimestampIsNotMisreadByAMapperThatOnlyKnowsTheDateFormat(String format) {
+		StoredValues stored = storedWith("date-format=" + format);
+		Timestamp time = Timestamp.from(Instant.parse("2027-01-01T08:00:00.123456Z"));
+		stored.assertArrives(new Row(time));
+		assertThat(stored.json(new Row(time))).isEqualTo("{\"at\":\"+002027-01-01T08:00:00.123456000Z\"}");
+		assertThatExceptionOfType(ParseException.class)
+			.isThrownBy(() -> new SimpleDateFormat(format, Locale.ROOT).parse("+002027-01-01T08:00:00.123456000Z"));
+		assertThat(storedWith().json(new Row(time))).isEqualTo("{\"at\":\"2027-01-01T08:00:00.123456000Z\"}");
+	}
+
+	@Test
+	void storedTimestampKeepsTheMeaningThatItsDateFormatGaveIt() {
+		StoredValues stored = storedWith("date-format=yyyy-MM-dd'T'HH:mm:ss.SSSSSSSSSXXX");
+		Row row = new Row(new Timestamp(123));
+		assertThat(stored.json(row)).contains(".000000123Z");
+		stored.assertArrives(row);
+		stored.assertArrives(new Row(Timestamp.from(Instant.ofEpochSecond(0, 123))));
+	}
+
+	@Test
+	void serializerThatCutsATimeIsRefused() {
+		StoredValues stored = storedWith(LocalDateTime.class,
 				(time) -> time.truncatedTo(ChronoUnit.MINUTES).toString());
-		check.warnOnce(new Visit(LocalDateTime.parse("2027-01-01T12:00")));
-		assertThat(output).doesNotContain(WARNING);
-		check.warnOnce(new Visit(LocalDateTime.parse("2027-01-01T12:00:01")));
-		assertThat(output).contains("[Visit.at]");
+		stored.assertArrives(new Visit(LocalDateTime.parse("2027-01-01T12:00")));
+		stored.assertRefused(new Visit(LocalDateTime.parse("2027-01-01T12:00:01")), "Visit.at");
 	}
 
 	@Test
-	void valuesThatArriveEqualAreQuiet(CapturedOutput output) {
+	void valuesThatArriveEqualKeepTheMappersForm() {
 		Map<String, Object> untyped = Map.of("long", 1L, "float", 0.1f, "id", new UUID(1, 2), "at", Instant.EPOCH,
 				"set", Set.of(1), "price", new Price(BigDecimal.ONE), "none", List.of());
-		Sound sound = new Sound(null, null, OffsetDateTime.parse("2027-01-01T00:30:00.5+01:00"), 0, "",
+		Sound sound = new Sound(null, null, OffsetDateTime.parse("2027-01-01T00:30:00.5Z"), 0, "",
 				Map.of(1, new BigDecimal("1.50")));
 		Stamped stamped = new Stamped();
 		Placed event = new Placed("shop");
 		Polling.await("the next millisecond").until(() -> System.currentTimeMillis() > event.getTimestamp());
-		for (RoundTripCheck check : List.of(checkWith(), checkWith(Long.class, String::valueOf),
-				checkWith("default-property-inclusion=non_null", "property-naming-strategy=SNAKE_CASE",
+		for (StoredValues stored : List.of(storedWith(), storedWith(Long.class, String::valueOf),
+				storedWith("default-property-inclusion=non_null", "property-naming-strategy=SNAKE_CASE",
 						"time-zone=Asia/Tokyo"))) {
 			List.of(sound, stamped, event, new Webhook(untyped), untyped, new Order(List.of()),
 					Map.of("exact", new BigDecimal("12345678901234567.89")))
-				.forEach(check::warnOnce);
+				.forEach(stored::assertStoredAsWritten);
 		}
-		assertThat(output).doesNotContain("loses");
 	}
 
 	@Test
-	void partThatCannotBeReadOnItsOwnIsNoFinding(CapturedOutput output) {
-		checkWith().warnOnce(List.of("first", new Callback(new Ping(0))));
-		assertThat(output).doesNotContain(WARNING);
+	void partThatCannotBeReadOnItsOwnIsNotRefused() {
+		storedWith().assertStoredAsWritten(List.of("first", new Callback(new Ping(0))));
 	}
 
 	@Test
-	void onlyTheFirstThousandPayloadsOfAClassAreSearched(CapturedOutput output) {
-		RoundTripCheck check = checkWith("default-property-inclusion=non_empty");
-		for (int i = 0; i < 999; i++) {
-			check.warnOnce(new Order(List.of("book")));
-			check.warnOnce(new Webhook(Map.of("id", 1)));
-		}
-		check.warnOnce(new Order(List.of()));
-		check.warnOnce(new Webhook(Map.of("id", 1)));
-		check.warnOnce(new Webhook(Map.of()));
-		assertThat(output).contains("[Order.items]").doesNotContain("Webhook.body");
+	void classThatCannotBeReadIsStoredWithAllItsMembers() {
+		assertThat(storedWith("default-property-inclusion=non_default").json(new Callback(new Ping(0))))
+			.isEqualTo("{\"action\":{\"count\":0}}");
 	}
 
 	@Test
-	void collectionThatCannotLoadEndsTheSearchOfItsClass() {
-		RoundTripCheck check = checkWith();
-		check.warnOnce(new Order(List.of("book")));
-		AtomicInteger loads = new AtomicInteger();
-		Order lazy = new Order(Collections.unmodifiableList(new AbstractList<>() {
-
-			@Override
-			public String get(int index) {
-				return "book";
-			}
-
-			@Override
-			public int size() {
-				throw new IllegalStateException("No session for load " + loads.incrementAndGet());
-			}
-
-		}));
-		check.warnOnce(lazy);
-		check.warnOnce(lazy);
-		assertThat(loads).hasValue(1);
+	void iteratorIsNotWrittenAgain() {
+		StoredValues stored = storedWith("default-property-inclusion=non_empty");
+		assertThat(stored.json(List.of(1, 2).iterator())).isEqualTo("[1,2]");
+		stored.assertRefused(new Feed(List.of(1, 2).iterator(), List.of()), "Feed.entries");
 	}
 
 	@Test
 	void lazyCollectionThatTheMapperSkipsIsNotLoaded() {
-		RoundTripCheck check = checkWith();
-		check.warnOnce(new Invoice(new Customer(List.of("book")), "first"));
 		AtomicInteger loads = new AtomicInteger();
 		List<String> orders = new AbstractList<>() {
 
@@ -228,66 +205,60 @@ class MapperSettingsTests {
 			}
 
 		};
-		// the new shape of the note has the payload read back
-		check.warnOnce(new Invoice(new Customer(orders), null));
+		storedWith().assertStoredAsWritten(new Invoice(new Customer(orders), null));
 		assertThat(loads).hasValue(0);
 	}
 
 	@Test
-	void ownersDecideHowTheirPartsAreWritten(CapturedOutput output) {
-		RoundTripCheck check = checkWith("default-property-inclusion=non_empty");
-		check.warnOnce(new Mended(NULL_ENTRY, new Envelope<>(Optional.of("a")), new Envelope<>(BigDecimal.ONE)));
-		check.warnOnce(new Mended(NULL_ENTRY, new Envelope<>(Optional.empty()),
-				new Envelope<>(new BigDecimal("12345678901234567890.123"))));
-		check.warnOnce(new Envelope<>("first"));
-		check.warnOnce(new Envelope<>(new BigDecimal("12345678901234567890.123")));
-		assertThat(output).doesNotContain("loses", "BigDecimal");
+	void ownersDecideHowTheirPartsAreWritten() {
+		storedWith("default-property-inclusion=non_empty").assertArrives(new Mended(NULL_ENTRY,
+				new Envelope<>(Optional.empty()), new Envelope<>(new BigDecimal("12345678901234567890.123"))));
 	}
 
 	@Test
-	void getterThatSuppliesADefaultIsQuiet(CapturedOutput output) {
-		checkWith().warnOnce(new Amount(null));
-		assertThat(output).doesNotContain(WARNING);
+	void getterMaySupplyADefault() {
+		assertThat(storedWith().received(new Amount(null)).currency()).isEqualTo("EUR");
 	}
 
 	@Test
-	void errorInALaterReadBackFailsNoRequest() {
-		RoundTripCheck check = checkWith();
-		check.warnOnce(new Fragile("first"));
-		Fragile later = new Fragile("second");
-		later.text = "";
-		assertThatNoException().isThrownBy(() -> check.warnOnce(later));
+	void errorInTheReadBackFailsNoRequest() {
+		Fragile fragile = new Fragile("first");
+		fragile.text = "";
+		storedWith().assertStoredAsWritten(fragile);
 	}
 
 	@Test
-	void jackson3NodeIsReportedWhereverJackson2WritesIt(CapturedOutput output) {
-		Object node = JsonMapper.shared().readTree("{\"s3cret\": null}");
-		for (Object payload : List.of(node, Map.of("body", node), new Webhook(Map.of("body", node)))) {
-			checkWith("default-property-inclusion=non_null").warnOnce(payload);
+	void nodesOfBothJacksonsKeepTheirContent() {
+		StoredValues stored = storedWith("default-property-inclusion=non_null");
+		for (Object node : List.of(JsonMapper.shared().readTree("{\"a\":null}"),
+				new ObjectMapper().createObjectNode().putNull("a"))) {
+			assertThat(stored.json(node)).isEqualTo("{\"a\":null}");
+			assertThat(stored.json(Map.of("b", node))).isEqualTo("{\"b\":{\"a\":null}}");
+			assertThat(stored.json(new Webhook(Map.of("b", node)))).isEqualTo("{\"body\":{\"b\":{\"a\":null}}}");
 		}
-		assertThat(output.toString().lines().filter((line) -> line.contains("loses its content")))
-			.hasSize((this.jackson == 2) ? 3 : 0);
-		assertThat(output).doesNotContain("s3cret");
 	}
 
-	private RoundTripCheck checkWith(String... settings) {
-		String prefix = (this.jackson == 2) ? "spring.jackson2." : "spring.jackson.";
-		String[] properties = Stream.of(settings).map(prefix::concat).toArray(String[]::new);
-		PayloadCodec codec = BootMappers.codec((this.jackson == 2) ? BootMappers.TWO : BootMappers.THREE, properties);
-		return new RoundTripCheck(codec);
+	private StoredValues storedWith(String... settings) {
+		return StoredValues.withSettings(this.jackson, settings);
 	}
 
-	private <T> RoundTripCheck checkWith(Class<T> type, Function<T, String> text) {
+	private <T> StoredValues storedWith(Class<T> type, Function<T, String> text) {
 		if (this.jackson == 2) {
 			ObjectMapper mapper = new ObjectMapper().findAndRegisterModules()
 				.registerModule(new com.fasterxml.jackson.databind.module.SimpleModule().addSerializer(type,
 						new Text2<>(text)));
-			return new RoundTripCheck(new Jackson2PayloadCodec(mapper));
+			return new StoredValues(new Jackson2PayloadCodec(mapper));
 		}
 		JsonMapper mapper = JsonMapper.builder()
 			.addModule(new SimpleModule().addSerializer(type, new Text3<>(text)))
 			.build();
-		return new RoundTripCheck(new Jackson3PayloadCodec(mapper));
+		return new StoredValues(new Jackson3PayloadCodec(mapper));
+	}
+
+	record Labels(Set<String> names) {
+	}
+
+	record Feed(Object entries, List<String> tags) {
 	}
 
 	record Order(List<String> items) {
@@ -305,7 +276,10 @@ class MapperSettingsTests {
 	record Payout(@Masked String iban) {
 	}
 
-	record Legacy(Date at) {
+	record Legacy(Date at, Instant seen) {
+	}
+
+	record Row(Timestamp at) {
 	}
 
 	record Visit(LocalDateTime at) {

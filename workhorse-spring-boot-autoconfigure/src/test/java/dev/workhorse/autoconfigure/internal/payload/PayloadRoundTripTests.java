@@ -20,42 +20,37 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.workhorse.internal.json.JsonEquivalence;
-import dev.workhorse.internal.json.RoundTripCheck;
 import dev.workhorse.internal.storeddata.OffsetTimes;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadException;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.ParameterizedTypeReference;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests that both Jacksons carry a payload as it was given, or report what is lost.
+ * Tests that both Jacksons carry a payload as it was given, or refuse it.
  */
 @ParameterizedClass
 @ValueSource(ints = { 2, 3 })
-@ExtendWith(OutputCaptureExtension.class)
 class PayloadRoundTripTests {
 
 	private final int jackson;
 
 	private final PayloadCodec codec;
 
-	private final RoundTripCheck check;
+	private final StoredValues stored;
 
 	PayloadRoundTripTests(int jackson) {
 		this.jackson = jackson;
 		this.codec = (jackson == 2) ? new Jackson2PayloadCodec() : new Jackson3PayloadCodec(new JsonMapper());
-		this.check = new RoundTripCheck(this.codec);
+		this.stored = new StoredValues(this.codec);
 	}
 
 	@Test
@@ -112,21 +107,11 @@ class PayloadRoundTripTests {
 	}
 
 	@Test
-	void lostDigitsAreReportedOnceWithoutTheValue(CapturedOutput output) {
+	void untypedDecimalKeepsItsDigits() {
 		BigDecimal amount = new BigDecimal("12345678901234567.89");
-		assertArrives(new Untyped(List.of(0.1 + 0.2, 1, 1L << 40)), new ParameterizedTypeReference<Untyped>() {
-		});
-		assertArrives(Map.of("exact", amount), new ParameterizedTypeReference<Map<String, BigDecimal>>() {
-		});
-		assertThat(output).doesNotContain("loses digits");
-		for (int i = 0; i < 2; i++) {
-			assertThat(this.codec.read(this.codec.write(new Untyped(amount)), Untyped.class))
-				.isEqualTo(new Untyped(amount.doubleValue()));
-			this.codec.read(this.codec.write(List.of(Map.of("total", amount))), Object.class);
-		}
-		assertThat(output).containsOnlyOnce("'value' loses digits")
-			.containsOnlyOnce("'total' loses digits")
-			.doesNotContain("2345678");
+		this.stored.assertArrives(new Untyped(List.of(0.1 + 0.2, 1, 1L << 40)));
+		this.stored.assertArrives(new Untyped(amount));
+		this.stored.assertArrives(new Untyped(List.of(Map.of("total", amount))));
 	}
 
 	@Test
@@ -172,54 +157,44 @@ class PayloadRoundTripTests {
 	}
 
 	@Test
-	void propertyUnderAnotherNamingStrategyIsReportedOnce(CapturedOutput output) {
-		this.codec.read("{\"user_name\":\"ada\",\"removed\":1}", SignUp.class);
-		this.codec.read("{\"user_name\":\"bob\"}", SignUp.class);
-		assertThat(output).containsOnlyOnce("'user_name', because " + SignUp.class.getName() + " expects 'userName'")
-			.doesNotContain("'removed'");
+	void propertyUnderAnotherNamingStrategyIsRead() {
+		assertThat(this.codec.read("{\"user_name\":\"ada\",\"password\":\"a\",\"removed\":1}", SignUp.class))
+			.isEqualTo(new SignUp("ada", "a"));
 	}
 
 	@Test
 	void payloadWithOnlyFluentAccessorsIsRefusedEachTime() {
-		check(new Fluent());
+		this.stored.assertStoredAsWritten(new Fluent());
 		for (int id = 1; id <= 2; id++) {
-			Fluent payload = new Fluent().id(id);
-			assertThatExceptionOfType(PayloadException.class).isThrownBy(() -> check(payload))
-				.withMessageContainingAll("Fluent.id", "@JsonProperty");
+			this.stored.assertRefused(new Fluent().id(id), "Fluent.id").withMessageContaining("@JsonProperty");
 		}
 	}
 
 	@Test
-	void lostPropertiesAreReportedOnceWithoutTheirValues(CapturedOutput output) {
-		check(new SignUp("ada", "s3cret"));
-		check(new SignUp("bob", "s3cret"));
-		check(new Nested(List.of(new Fluent().id(1))));
-		check(Map.of("a", new Fluent().id(1)));
-		assertThat(output).containsOnlyOnce("[SignUp.password]")
-			.contains("[Nested.lines[].id]", "[Fluent.id]")
-			.doesNotContain("s3cret");
+	void lostPropertiesAreRefusedWithoutTheirValues() {
+		this.stored.assertRefused(new SignUp("ada", "s3cret"), "SignUp.password")
+			.withMessageContainingAll("WRITE_ONLY", "@JsonIgnore");
+		this.stored.assertRefused(new Nested(List.of(new Fluent().id(1))), "Fluent.id");
+		this.stored.assertRefused(Map.of("s3cret", new Fluent().id(1)), "Fluent.id");
 	}
 
 	@Test
-	void classWithoutCreatorIsReported(CapturedOutput output) {
-		check(new Built(new StringBuilder("a"), 1));
-		assertThat(output).contains(Built.class.getName() + " cannot be read back", "@JsonCreator")
-			.doesNotContain("record");
+	void classWithoutCreatorIsStoredAndFailsOnlyItsOwnReader() {
+		String json = this.stored.json(new Built(new StringBuilder("a"), 1));
+		assertThat(this.codec.read(json, Map.class)).isEqualTo(Map.of("name", "a"));
+		assertThatExceptionOfType(PayloadException.class).isThrownBy(() -> this.codec.read(json, Built.class));
 	}
 
 	@Test
-	void unreadableClassWithFluentAccessorsIsToldWhatACreatorWouldStillLose(CapturedOutput output) {
-		check(new Invoice("ada", 7));
-		assertThat(output).contains(Invoice.class.getName() + " cannot be read back",
-				"The fields [customer, total] can be lost", "Use a record");
+	void unreadableClassThatWritesNothingIsRefused() {
+		this.stored.assertRefused(new Invoice("s3cret", 7), "Invoice.customer");
 	}
 
 	@Test
-	void soundPayloadsAreNotReported(CapturedOutput output) {
+	void soundPayloadsKeepTheMappersForm() {
 		List.of(new Dot(), new Envelope<>(new Circle(1), List.of()), new Ignoring("a"), Speed.NEXT_DAY, Map.of(),
 				"text")
-			.forEach(this::check);
-		assertThat(output).doesNotContain("read back");
+			.forEach(this.stored::assertStoredAsWritten);
 	}
 
 	@Test
@@ -247,27 +222,15 @@ class PayloadRoundTripTests {
 	}
 
 	@Test
-	void lostZoneIsReportedWithACureThatWorks(CapturedOutput output) {
+	void zoneArrives() {
 		ZonedDateTime time = ZonedDateTime.parse("2027-01-01T00:30+01:00[Europe/Berlin]");
-		Meeting meeting = new Meeting(time, time.plusHours(1));
-		check(meeting);
-		check(time);
-		assertThat(output).contains("zone of [Meeting.start]", "zone of [ZonedDateTime]", "WRITE_DATES_WITH_ZONE_ID");
-		assertThat(this.codec.read(this.codec.write(meeting), Meeting.class))
-			.isEqualTo(new Meeting(time.withFixedOffsetZone(), meeting.end()));
+		this.stored.assertArrives(new Meeting(time, time.plusHours(1)));
+		assertThat(this.stored.received(time).getZone()).isEqualTo(time.getZone());
 	}
 
 	@Test
-	void missingWrapperIsReportedOnce(CapturedOutput output) {
-		check(new Wrapped(List.of(new Wrapped(List.of()))));
-		assertThat(output).doesNotContain("read back");
-		assertThat(this.codec.write(List.of(new Wrapped(List.of())))).isEqualTo("[{\"parts\":[]}]");
-		check(new Envelope<>(new Wrapped(List.of()), List.of()));
-		assertThat(output).containsOnlyOnce("Wrapped is stored without its type id");
-	}
-
-	private void check(Object payload) {
-		this.check.checkPayload(payload, this.codec.write(payload));
+	void wrapperOfADeclaredTypeArrives() {
+		this.stored.assertArrives(new Wrapped(List.of(new Wrapped(List.of()))));
 	}
 
 	private boolean matches(Object payload, String stored) {
@@ -381,15 +344,7 @@ class PayloadRoundTripTests {
 
 	}
 
-	public static class Document {
-
-		public String getKind() {
-			return "document";
-		}
-
-	}
-
-	public static class Invoice extends Document {
+	public static class Invoice {
 
 		private final String customer;
 

@@ -65,14 +65,14 @@ class PropertySpellingTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "_id", "__id", "-id", ".id", "_ID" })
-	void nameWithAPrefixIsAnotherName(String name, CapturedOutput output) {
-		assertThat(this.codec.read("{\"%s\":\"5f\",\"userName\":\"ada\"}".formatted(name), Document.class))
-			.isEqualTo(new Document(null, "ada"));
-		assertThat(output).containsOnlyOnce("Ignored the stored property '%s'".formatted(name)).contains("@JsonAlias");
+	void nameWithAPrefixIsAnotherName(String name) {
+		assertThatExceptionOfType(PayloadException.class)
+			.isThrownBy(() -> this.codec.read("{\"%s\":\"5f\",\"userName\":\"ada\"}".formatted(name), Document.class))
+			.withMessageContainingAll("the stored '%s'".formatted(name), "its 'id'", "@JsonAlias");
 	}
 
 	@Test
-	void prefixedNameIsNotReportedIfItIsAnAliasOrIgnoredOrBesideThePlainOne(CapturedOutput output) {
+	void prefixedNameIsNotRefusedIfItIsAnAliasOrIgnoredOrBesideThePlainOne(CapturedOutput output) {
 		String json = "{\"_id\":\"5f\",\"name\":\"ada\"}";
 		assertThat(this.codec.read(json, WithMongoId.class)).isEqualTo(new WithMongoId("5f", "ada"));
 		assertThat(this.codec.read(json, WithoutMongoId.class)).isEqualTo(new WithoutMongoId(null, "ada"));
@@ -91,8 +91,9 @@ class PropertySpellingTests {
 
 	@Test
 	void prefixedNameIsNotRespelledAlongWithAnother() {
-		assertThat(this.codec.read("{\"_id\":\"5f\",\"user_name\":\"ada\"}", Document.class))
-			.isEqualTo(new Document(null, "ada"));
+		assertThatExceptionOfType(PayloadException.class)
+			.isThrownBy(() -> this.codec.read("{\"_id\":\"5f\",\"user_name\":\"ada\"}", Document.class))
+			.withMessageContaining("the stored '_id',");
 	}
 
 	@Test
@@ -126,11 +127,10 @@ class PropertySpellingTests {
 	}
 
 	@Test
-	void secondSpellingOfAPropertyIsReportedOnce(CapturedOutput output) {
-		for (int i = 0; i < 2; i++) {
-			this.codec.read("{\"userName\":\"ada\",\"user_name\":\"bob\"}", Tolerant.class);
-		}
-		assertThat(output).containsOnlyOnce("Ignored the stored property 'user_name'");
+	void nameThatResemblesTwoPropertiesIsRefused() {
+		assertThatExceptionOfType(PayloadException.class)
+			.isThrownBy(() -> this.codec.read("{\"user_name\":\"ada\"}", Twins.class))
+			.withMessageContainingAll("'user_name'", "'userName'", "'username'");
 	}
 
 	@Test
@@ -142,17 +142,16 @@ class PropertySpellingTests {
 	}
 
 	@Test
-	void typeThatTakesNothingIsReportedOnceAndStillRead(CapturedOutput output) {
-		for (String json : List.of("{\"login\":\"s3cret\"}", "{\"account\":\"s3cret\"}")) {
-			assertThat(this.codec.read(json, Tolerant.class)).isEqualTo(new Tolerant(null));
-		}
-		assertThat(output).containsOnlyOnce(Tolerant.class.getName() + " takes none of the stored properties [login]")
-			.containsOnlyOnce("takes none")
-			.doesNotContain("s3cret");
+	void typeThatTakesNothingIsRefusedUnlessItIgnoresUnknownProperties() {
+		String json = "{\"login\":\"s3cret\"}";
+		assertThatExceptionOfType(PayloadException.class).isThrownBy(() -> this.codec.read(json, Twins.class))
+			.withMessageContaining("'login'")
+			.withMessageNotContaining("s3cret");
+		assertThat(this.codec.read(json, Tolerant.class)).isEqualTo(new Tolerant(null));
 	}
 
 	@Test
-	void typeThatTakesAPartOrNeedsNothingIsNotReported(CapturedOutput output) {
+	void typeThatTakesAPartOrNeedsNothingIsRead(CapturedOutput output) {
 		assertThat(this.codec.read("{\"userName\":null,\"removed\":1}", Tolerant.class)).isEqualTo(new Tolerant(null));
 		assertThat(this.codec.read("{}", Tolerant.class)).isEqualTo(new Tolerant(null));
 		assertThat(this.codec.read("{\"removed\":1}", Marker.class)).isEqualTo(new Marker());
@@ -203,6 +202,9 @@ class PropertySpellingTests {
 			Objects.requireNonNull(userName);
 		}
 
+	}
+
+	record Twins(@Nullable String userName, @Nullable String username) {
 	}
 
 	record Marker() {

@@ -46,8 +46,19 @@ class TwoMappersCodecTests {
 	@ValueSource(strings = { "spring.graphql.rsocket.preferred-json-mapper=jackson2",
 			"spring.http.codecs.preferred-json-mapper=jackson2",
 			"spring.http.converters.preferred-json-mapper=JACKSON2", "spring.rsocket.preferred-mapper=jackson2",
-			"spring.websocket.messaging.preferred-json-mapper=jackson2", "workhorse.payload.mapper=jackson2",
-			"workhorse.payload.mapper=jackson3" })
+			"spring.websocket.messaging.preferred-json-mapper=jackson2" })
+	void preferenceForJackson2FailsTheStartUntilAMapperIsChosen(String preference) {
+		BootMappers.BOTH.withPropertyValues(preference)
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContaining("workhorse.payload.mapper"));
+		assertThat(BootMappers
+			.codec(BootMappers.BOTH.withPropertyValues(JACKSON2), preference, "workhorse.payload.mapper=jackson2")
+			.write(VISIT)).isEqualTo(two.write(VISIT));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "workhorse.payload.mapper=jackson2", "workhorse.payload.mapper=jackson3" })
 	void readsAndRecognizesWhatEitherMapperWrote(String property) {
 		PayloadCodec both = BootMappers.codec(BootMappers.BOTH.withPropertyValues(JACKSON2), property);
 		for (PayloadCodec writer : List.of(two, three)) {
@@ -98,6 +109,8 @@ class TwoMappersCodecTests {
 	void listThatTheChosenMapperOnlyWritesIsReadByTheOther() {
 		PayloadCodec both = new TwoMappersCodec(two, three, Mapper.JACKSON3);
 		assertThat(both.read("{\"lines\":[\"tea\"]}", Cart.class)).extracting("lines").isEqualTo(List.of("tea"));
+		assertThat(both.read("{\"lines\":[\"tea\"],\"removed\":1}", Cart.class)).extracting("lines")
+			.isEqualTo(List.of("tea"));
 	}
 
 	private static boolean repeats(PayloadCodec codec, Object value, String stored) {
@@ -118,6 +131,7 @@ class TwoMappersCodecTests {
 	record Visit(long customerId, Instant startsAt, Set<DayOfWeek> openDays) {
 	}
 
+	@JsonIgnoreProperties(ignoreUnknown = true)
 	record Trimmed(@Nullable Instant startsAt, @Nullable String note) {
 	}
 

@@ -1,12 +1,17 @@
 package dev.workhorse.autoconfigure.internal.properties;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.testsupport.TestDatabase;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +30,8 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.mock.env.MockEnvironment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,8 +46,54 @@ class DurationPropertiesIntegrationTests {
 	private final ApplicationContextRunner application = TestJobStore.application(database)
 		.withPropertyValues("workhorse.worker.enabled=false");
 
-	static Stream<ConfigurationPropertyName> durationProperties() {
-		return new KnownProperties(List.of()).durationPropertyNames().stream();
+	static Stream<ConfigurationPropertyName> durationProperties() throws IOException {
+		JsonNode metadata = new ObjectMapper()
+			.readTree(Path.of("target/classes/META-INF/spring-configuration-metadata.json").toFile());
+		Stream<String> documented = StreamSupport.stream(metadata.path("properties").spliterator(), false)
+			.filter((property) -> property.path("type").asText().equals(Duration.class.getName()))
+			.map((property) -> property.path("name").asText())
+			.filter((name) -> name.startsWith("workhorse."));
+		return Stream
+			.concat(documented,
+					Stream.of("workhorse.worker.queues.mail.rate-period",
+							"workhorse.worker.queues[mail.out].rate-period-per-key"))
+			.map(ConfigurationPropertyName::of);
+	}
+
+	@ParameterizedTest
+	@MethodSource("durationProperties")
+	void numberWithoutAUnitFailsTheStart(ConfigurationPropertyName name) {
+		this.application.withBean(SimpleMeterRegistry.class)
+			.withPropertyValues("days=30", name + "=${days}")
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContainingAll(name.toString(), "with a unit, such as 30ms, 30s or 30d"));
+	}
+
+	@Test
+	void numberInYamlNeedsAUnitUnlessItIsZeroOrOverridden() {
+		ApplicationContextRunner yaml = this.application.withInitializer((context) -> context.getEnvironment()
+			.getPropertySources()
+			.addLast(new MapPropertySource("yaml",
+					Map.of("workhorse.retention.failed", 30, "workhorse.retention.cancelled", 0))));
+		yaml.run((context) -> assertThat(context).getFailure().rootCause().hasMessageContaining("30d"));
+		yaml.withPropertyValues("workhorse.retention.failed=30d").run((context) -> {
+			assertThat(context.getBean(WorkhorseProperties.class).retention().failed()).hasDays(30);
+			assertThat(context.getBean(WorkhorseProperties.class).retention().cancelled()).isZero();
+		});
+	}
+
+	@Test
+	void misspeltPropertyFailsTheStartBeforeASchemaIsCreated() {
+		this.application
+			.withPropertyValues("workhorse.schema.name=early", "workhorse.schema.mode=migrate",
+					"workhorse.retention.suceeded=90d")
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContaining("no property 'workhorse.retention.suceeded'"));
+		assertThat(
+				new JdbcTemplate(database.dataSource()).queryForList("select nspname from pg_namespace", String.class))
+			.doesNotContain("early");
 	}
 
 	@ParameterizedTest
@@ -54,7 +106,7 @@ class DurationPropertiesIntegrationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "1h30m, PT90M", "1h 30m, PT90M", "'${elsewhere}', PT36H", "15m, PT15M", "90d, P90D", "PT1H, PT1H",
-			"250, PT0.25S", "1500us, PT0.0015S" })
+			"250ms, PT0.25S", "1500us, PT0.0015S" })
 	void applicationStartsWithTheDuration(String text, Duration expected) {
 		this.application
 			.withPropertyValues("elsewhere=1d12h", "workhorse.worker.execution-timeout=" + text,
@@ -86,13 +138,6 @@ class DurationPropertiesIntegrationTests {
 					"workhorse.worker.queues.mail.rate-period=365d1s")
 			.run((context) -> assertThat(context).getFailure()
 				.hasMessageContaining("'workhorse.worker.queues.mail.rate-period' must be 1 ms to 365 days"));
-	}
-
-	@Test
-	void periodWithSeveralUnitsNeedsALimitToo() {
-		MockEnvironment environment = new MockEnvironment().withProperty("workhorse.worker.queues.mail.rate-period",
-				"1h30m");
-		assertThat(new PropertyCheck(environment).run().toString()).contains("rate-period' has no effect");
 	}
 
 	@Test

@@ -7,6 +7,7 @@ import java.util.Map;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,8 @@ import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 class PropertyCheckTests {
 
@@ -31,24 +34,32 @@ class PropertyCheckTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(textBlock = """
-			workhorse.workers.enabled, workhorse.worker.enabled
-			workhorse.worker.concurrency, workhorse.worker.queues.default.concurrency
-			WORKHORSE_CONCURRENCY, workhorse.worker.queues.default.concurrency
-			workhorse.worker.rateLimit, workhorse.worker.queues.default.rate-limit
-			workhorse.pepper, workhorse.keys.pepper
-			workhorse.keys.peper, workhorse.keys.pepper
-			workhorse.worker.poll.interval, workhorse.worker.poll-interval
-			workhorse.worker.queues.mail.concurency, workhorse.worker.queues.mail.concurrency
-			workhorse.worker.queues.mail.out.concurrency, workhorse.worker.queues[mail.out].concurrency
-			workhorse.worker.queues.mail/out.concurrency, workhorse.worker.queues[mail/out].concurrency
-			management.endpoint.workhorse.role, management.endpoint.workhorse.roles
-			WORKHORSE_WORKER_QUEUES_MAIL_OUT_CONCURRENCY, workhorse.worker.queues[mail.out].concurrency
-			WORKHORSE_WORKER_QUEUES_MAIL_OUT_RATE_LIMIT, workhorse.worker.queues[mail.out].rate-limit
-			""")
-	void suggestsTheNearestNameAndHidesTheValue(String name, String nearest) {
+	@ValueSource(strings = { "workhorse.retention.suceeded", "workhorse.workers.enabled",
+			"workhorse.worker.concurrency", "workhorse.pepper", "workhorse.keys.peper",
+			"workhorse.worker.poll.interval", "workhorse.metrics.intervall", "workhorse.enabled.web",
+			"workhorse.test.strickt", "workhorse.worker.queues.mail.concurency",
+			"workhorse.worker.queues[mail.out].concurency", "management.endpoint.workhorse.role" })
+	void unknownPropertyIsNamedWithoutItsValue(String name) {
 		set(name, "4711");
-		assertThat(warnings()).singleElement().asString().contains(name, "'" + nearest + "'").doesNotContain("4711");
+		assertThatExceptionOfType(StartupException.class).isThrownBy(this::check)
+			.withMessageContaining("no property '" + name + "'")
+			.withMessageNotContaining("4711")
+			.withNoCause();
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|',
+			textBlock = """
+					workhorse.report.cron                        | another prefix | shop.report.cron
+					workhorse.worker.queues.mail.out.concurrency | in brackets    | workhorse.worker.queues[mail.out].concurrency
+					workhorse.worker.queues.mail/out.concurrency | [mail/out]     | workhorse.worker.queues[mail/out].concurrency
+					""")
+	void refusalSaysHowToWriteTheName(String name, String advice, String cured) {
+		set(name, "1");
+		assertThatExceptionOfType(StartupException.class).isThrownBy(this::check).withMessageContaining(advice);
+		this.environment.getPropertySources().remove(name);
+		set(cured, "1");
+		assertThatNoException().isThrownBy(this::check);
 	}
 
 	@ParameterizedTest
@@ -62,46 +73,76 @@ class PropertyCheckTests {
 		set(name, value);
 		assertThat(Binder.get(this.environment).bindOrCreate("workhorse", WorkhorseProperties.class))
 			.isNotEqualTo(defaults);
-		assertThat(warnings()).isEmpty();
+		assertThatNoException().isThrownBy(this::check);
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "workhorse.retention.failed", "WORKHORSE_ENQUEUE_IDEMPOTENCY_TTL",
-			"workhorse.worker.queues.mail.rate-period", "workhorse.metrics.interval" })
-	void saysHowABareNumberIsRead(String name) {
-		set("workhorse.worker.queues.mail.rate-limit", 5);
-		set("days", 30);
-		set(name, "${days}");
-		assertThat(warnings()).singleElement().asString().contains("30 milliseconds", "30d");
+	@ValueSource(strings = { "workhorse.worker.execution-timeout", "workhorse.worker.queues.mail.rate-limit",
+			"workhorse.context.mdc", "workhorse.go-live.accept", "workhorse.worker.queues", "workhorse.worker",
+			"workhorse.payload.mapper", "workhorse.metrics.interval" })
+	void acceptsAnEmptyValue(String name) {
+		set(name, "");
+		assertThatNoException().isThrownBy(this::check);
 	}
 
 	@ParameterizedTest
-	@CsvSource(textBlock = """
-			workhorse.worker.queues.mail.rate-period, 1m, workhorse.worker.queues.mail.rate-limit, '', 5
-			WORKHORSE_WORKER_QUEUES_MAIL_RATE_PERIOD, 1m, workhorse.worker.queues.mail.rate-limit, , 5
-			workhorse.worker.queues[a.b].ratePeriodPerKey, 1m, workhorse.worker.queues[a.b].rate-limit-per-key, , 5
-			management.endpoint.workhorse.roles, ops, management.endpoint.workhorse.show-values, always, WHEN_AUTHORIZED
-			management.endpoint.workhorse.roles[0], ops, management.endpoint.workhorse.show-values, , when-authorized
-			workhorse.metrics.per-store, true, workhorse.metrics.interval, 0, 5s
-			""")
-	void namesThePropertyThatAnotherDependsOn(String name, String value, String other, String without, String with) {
-		set(name, value);
-		if (without != null) {
-			set(other, without);
-		}
-		assertThat(warnings()).singleElement().asString().contains("has no effect", "'" + other);
-		set(other, with);
-		assertThat(warnings()).isEmpty();
+	@ValueSource(strings = { "workhorse.context.mdc", "workhorse.advice.hide-waits-from",
+			"management.endpoint.workhorse.startable-types" })
+	void acceptsAListThatAProfileOverrides(String name) {
+		this.environment.getPropertySources()
+			.addFirst(new MapPropertySource("base", Map.of(name + "[0]", "a", name + "[1]", "b")));
+		set(name + "[0]", "c");
+		assertThatNoException().isThrownBy(this::check);
+		set(name, "");
+		assertThatNoException().isThrownBy(this::check);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "rate-limit, rate-period-per-key, rate-period",
+			"rate-limit-per-key, rate-period, rate-period-per-key" })
+	void limitWithThePeriodOfTheOtherOneIsRefused(String limit, String wrong, String right) {
+		String queue = "workhorse.worker.queues[a.b].";
+		set(queue + wrong, "1h30m");
+		assertThatNoException().isThrownBy(this::check);
+		set(queue + limit, 5);
+		assertThatExceptionOfType(StartupException.class).isThrownBy(this::check)
+			.withMessageContaining("Set '" + queue + right + "'");
+		set(queue + right, "1m");
+		assertThatNoException().isThrownBy(this::check);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "show-values, when-authorized", "show-values, never", "roles, ''" })
+	void rolesThatHideNothingAreRefused(String name, String cure) {
+		set("management.endpoint.workhorse.roles[0]", "ops");
+		set("management.endpoint.workhorse.show-values", "ALWAYS");
+		assertThatExceptionOfType(StartupException.class).isThrownBy(this::check)
+			.withMessageContainingAll("to everybody", "when-authorized");
+		set("management.endpoint.workhorse." + name, cure);
+		assertThatNoException().isThrownBy(this::check);
 	}
 
 	@Test
-	void ignoresOverriddenValuesAndServiceLinks() {
-		set("workhorse.retention.failed", 30);
-		assertThat(warnings()).hasSize(1);
-		set("WORKHORSE_RETENTION_FAILED", "30d");
+	void acceptsHarmlessSettingsWithoutAnEffect() {
+		set("workhorse.metrics.per-store", true);
+		set("workhorse.metrics.interval", 0);
+		set("workhorse.worker.enabled", false);
+		set("workhorse.worker.queues.mail.strict-breaker", true);
+		assertThatNoException().isThrownBy(this::check);
+	}
+
+	@Test
+	void ignoresTheVariablesOfAKubernetesService() {
 		set("WORKHORSE_SERVICE_HOST", "host");
 		set("WORKHORSE_DB_PORT_5432_TCP_PROTO", "tcp");
-		assertThat(warnings()).isEmpty();
+		assertThatNoException().isThrownBy(this::check);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "schema", "emit-schema", "workers", "strict", "postgres.directory" })
+	void knowsThePropertiesOfTheTestStarter(String name) {
+		set("workhorse.test." + name, "true");
+		assertThatNoException().isThrownBy(this::check);
 	}
 
 	@Test
@@ -111,7 +152,7 @@ class PropertyCheckTests {
 		List<String> names = metadata.path("properties").findValuesAsText("name");
 		assertThat(names).contains("workhorse.enabled");
 		names.forEach((name) -> set(name, "1s"));
-		assertThat(warnings()).isEmpty();
+		assertThatNoException().isThrownBy(this::check);
 	}
 
 	private void set(String name, Object value) {
@@ -121,8 +162,8 @@ class PropertyCheckTests {
 					: new MapPropertySource(name, Map.of(name, value)));
 	}
 
-	private List<String> warnings() {
-		return new PropertyCheck(this.environment).run().messages();
+	private void check() {
+		new PropertyCheck(this.environment).afterPropertiesSet();
 	}
 
 }

@@ -5,6 +5,9 @@ import java.util.Map;
 
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.testsupport.TestDatabase;
+import jakarta.persistence.AttributeConverter;
+import jakarta.persistence.Convert;
+import jakarta.persistence.Embeddable;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
@@ -12,14 +15,13 @@ import org.hibernate.annotations.JdbcTypeCode;
 import org.hibernate.type.SqlTypes;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.annotation.JsonNaming;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -28,24 +30,25 @@ import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
-@ExtendWith(OutputCaptureExtension.class)
 class HibernateJsonCheckIntegrationTests {
 
 	@AutoClose
 	private static final TestDatabase database = TestJobStore.emptyDatabase();
 
 	@Test
-	void onlyTheColumnWhoseAnnotationJackson2IgnoresIsNamed(CapturedOutput output) {
-		assertThat(store(Map.of())).contains("postalCode");
-		assertThat(output).contains("JSON columns [Parcel.stops] with Jackson 2")
-			.contains("Set spring.jpa.properties.hibernate.type.json_format_mapper=jackson3");
+	void startFailsAndNamesOnlyTheColumnThatJackson2WouldMisread() {
+		assertThatException().isThrownBy(() -> store(Map.of()))
+			.havingRootCause()
+			.withMessageContainingAll("JSON columns [Parcel.stops] with Jackson 2",
+					"Set spring.jpa.properties.hibernate.type.json_format_mapper=jackson3, or =jackson ");
 	}
 
-	@Test
-	void recommendedSettingRestoresTheFormatAndEndsTheWarning(CapturedOutput output) {
-		assertThat(store(Map.of("hibernate.type.json_format_mapper", "jackson3"))).contains("postal_code");
-		assertThat(output).doesNotContain("JSON columns");
+	@ParameterizedTest
+	@CsvSource({ "jackson3, postal_code", "jackson, postalCode" })
+	void recommendedSettingChoosesTheFormat(String mapper, String member) {
+		assertThat(store(Map.of("hibernate.type.json_format_mapper", mapper))).contains(member);
 	}
 
 	/**
@@ -84,6 +87,35 @@ class HibernateJsonCheckIntegrationTests {
 
 		@JdbcTypeCode(SqlTypes.JSON)
 		Map<String, Label> labels = Map.of("top", new Label("fragile", List.of()));
+
+		@JdbcTypeCode(SqlTypes.JSON)
+		@Convert(converter = StopConverter.class)
+		Stop converted;
+
+		@JdbcTypeCode(SqlTypes.JSON)
+		Sender sender;
+
+	}
+
+	@Embeddable
+	@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+	static class Sender {
+
+		String lastName;
+
+	}
+
+	static class StopConverter implements AttributeConverter<Stop, String> {
+
+		@Override
+		public String convertToDatabaseColumn(Stop stop) {
+			return (stop != null) ? stop.postalCode() : null;
+		}
+
+		@Override
+		public Stop convertToEntityAttribute(String column) {
+			return new Stop(column);
+		}
 
 	}
 
