@@ -1,6 +1,5 @@
 package dev.workhorse.internal.json;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * reason; from the SQL function {@code recovery_obstacle}
  * @param keyHash the hash of the key that it holds, if any
  */
+@SuppressWarnings("ArrayRecordComponent")
 record Original(UUID id, Inheritance inheritance, boolean concurrencyKeyWasOption, boolean failed, boolean dismissed,
 		@Nullable UUID successor, @Nullable String obstacle, byte @Nullable [] keyHash) {
 
