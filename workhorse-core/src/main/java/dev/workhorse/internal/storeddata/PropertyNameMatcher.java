@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Matches the properties of stored JSON with those of a class. A stored property is read
  * into one whose name differs only in case and separators, such as {@code user_id} into
  * {@code userId}. One that stays unread is refused if the class may need it, see
- * {@link ClassMembers}.
+ * {@link StoredObjects}.
  * <p>
  * Jackson reports an unknown property only after it has created the object, and an absent
  * one never. Affected JSON is therefore read a second time, by a mapper that shows each
@@ -73,9 +73,9 @@ public final class PropertyNameMatcher {
 			}
 		}
 		if (reading.failure != null) {
-			throw explain(reading.failure, checked.unread);
+			throw explain(reading.failure, checked.objects.unread());
 		}
-		refuseDropped(checked.unread, json, reading.value);
+		refuseDropped(checked.objects.unread(), json, reading.value);
 		return reading.value;
 	}
 
@@ -197,7 +197,7 @@ public final class PropertyNameMatcher {
 	public void checkMembers(ClassMembers members, Set<String> stored, boolean anyCase) {
 		ReadAttempt reading = this.currentReadAttempt.get();
 		if (reading != null) {
-			reading.unread.addAll(members.findUnread(stored, anyCase));
+			reading.objects.add(members, stored, anyCase);
 		}
 	}
 
@@ -208,7 +208,7 @@ public final class PropertyNameMatcher {
 
 		private final boolean ignoresPrefixes;
 
-		private final Set<UnreadMembers> unread = new LinkedHashSet<>();
+		private final StoredObjects objects = new StoredObjects();
 
 		private boolean needsSecondReading;
 

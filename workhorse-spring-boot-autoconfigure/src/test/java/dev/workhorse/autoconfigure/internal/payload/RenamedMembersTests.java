@@ -146,6 +146,19 @@ class RenamedMembersTests {
 	}
 
 	@Test
+	void memberThatHasMovedToAnotherClassIsRefused() {
+		assertThatExceptionOfType(PayloadException.class)
+			.isThrownBy(() -> this.codec.read("{\"amount\":4711,\"payment\":{\"id\":7}}", MovedIn.class))
+			.withMessageContainingAll("MovedIn does not read the stored 'amount'", "Renamed", "keep the old member")
+			.withMessageNotContaining("4711");
+		assertThatExceptionOfType(PayloadException.class)
+			.isThrownBy(() -> this.codec.read("{\"payment\":{\"id\":7,\"amount\":1,\"fee\":2}}", MovedOut.class))
+			.withMessageContainingAll("Renamed does not read the stored 'fee'", "MovedOut");
+		assertThat(this.codec.read("{\"amount\":4711,\"payment\":{\"id\":7}}", NotMoved.class))
+			.isEqualTo(new NotMoved(new Renamed(7, 0)));
+	}
+
+	@Test
 	void subscriberReadsAFewMembersOfALargeEvent() {
 		assertThat(this.codec.read("{\"id\":7,\"amount\":1,%s}".formatted(members(500)), Renamed.class))
 			.isEqualTo(new Renamed(7, 1));
@@ -244,6 +257,16 @@ class RenamedMembersTests {
 
 	@JsonIgnoreProperties("cents")
 	record Listed(long id, long amount) {
+	}
+
+	record MovedIn(Renamed payment) {
+	}
+
+	record MovedOut(Renamed payment, long fee) {
+	}
+
+	@JsonIgnoreProperties("amount")
+	record NotMoved(Renamed payment) {
 	}
 
 	@JsonIgnoreProperties(ignoreUnknown = true)
