@@ -86,11 +86,11 @@ class StoredListenersIntegrationTests {
 
 	@Test
 	void nodesWithAndWithoutTheBeanStoreTheSameJobOnce() {
-		this.worker.run((worker) -> this.web.run((web) -> {
-			worker.publishEvent(new Paid("A-1", "acme"));
-			web.publishEvent(new Paid("A-1", "acme"));
-			web.publishEvent(new Paid("A-2", "acme"));
-			worker.publishEvent(new Paid("A-2", "acme"));
+		this.worker.run((withBean) -> this.web.run((withoutBean) -> {
+			withBean.publishEvent(new Paid("A-1", "acme"));
+			withoutBean.publishEvent(new Paid("A-1", "acme"));
+			withoutBean.publishEvent(new Paid("A-2", "acme"));
+			withBean.publishEvent(new Paid("A-2", "acme"));
 		}));
 		assertThat(this.jdbc.queryForList("select concat_ws(' ', type, queue, concurrency_key) from workhorse.job",
 				String.class))

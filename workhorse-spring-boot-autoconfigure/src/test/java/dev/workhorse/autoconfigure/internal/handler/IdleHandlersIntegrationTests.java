@@ -84,6 +84,15 @@ class IdleHandlersIntegrationTests {
 			.run((context) -> assertThat(context).hasSingleBean(IdleHandlersCheck.class));
 	}
 
+	@Test
+	void onlyAWordForFalseTurnsWorkhorseOff() {
+		assertStarts(this.withSchedule.withPropertyValues("workhorse.enabled=off"));
+		this.withSchedule.withPropertyValues("workhorse.enabled=yes")
+			.run((context) -> assertThat(context).getFailure().hasMessageContaining(REFUSAL));
+		this.withSchedule.withPropertyValues("workhorse.enabled=ture")
+			.run((context) -> assertThat(context).getFailure().hasStackTraceContaining("'workhorse.enabled'"));
+	}
+
 	private static void assertRefused(ApplicationContextRunner application, String beans) {
 		application.run((context) -> assertThat(context).getFailure().hasMessageContaining(beans + " " + REFUSAL));
 	}

@@ -442,7 +442,8 @@ class RenamedMembersTests {
 			created.incrementAndGet();
 		}
 
-		public boolean isUrgent() {
+		@JsonProperty
+		boolean isUrgent() {
 			return this.id < 10;
 		}
 

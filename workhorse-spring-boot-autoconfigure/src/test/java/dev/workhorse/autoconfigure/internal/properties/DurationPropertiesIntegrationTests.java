@@ -71,6 +71,14 @@ class DurationPropertiesIntegrationTests {
 	}
 
 	@Test
+	void monthsAreNotTakenForMinutes() {
+		this.application.withPropertyValues("workhorse.retention.failed=3M")
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContainingAll("workhorse.retention.failed", "3m", "90d"));
+	}
+
+	@Test
 	void numberInYamlNeedsAUnitUnlessItIsZeroOrOverridden() {
 		ApplicationContextRunner yaml = this.application.withInitializer((context) -> context.getEnvironment()
 			.getPropertySources()

@@ -480,7 +480,16 @@ class CheckedExceptionsIntegrationTests {
 	}
 
 	/** Has no proxy. Its methods call the aspect, as they do after weaving. */
-	record Woven(WovenAspect aspect, Scripts scripts) {
+	public static final class Woven {
+
+		private final WovenAspect aspect;
+
+		private final Scripts scripts;
+
+		Woven(WovenAspect aspect, Scripts scripts) {
+			this.aspect = aspect;
+			this.scripts = scripts;
+		}
 
 		@JobHandler("woven")
 		public void handle(String name, JobContext job) throws Throwable {
@@ -494,7 +503,7 @@ class CheckedExceptionsIntegrationTests {
 
 	}
 
-	static class WovenInProxy {
+	public static class WovenInProxy {
 
 		@Autowired
 		private WovenAspect aspect;
