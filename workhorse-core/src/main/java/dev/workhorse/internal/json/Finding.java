@@ -19,7 +19,7 @@ record Finding(Fidelity fidelity, @Nullable String member, String cure) {
 		return new Finding(Fidelity.CHANGED, member,
 				"If the reader needs it, give it a getter or @JsonProperty (without WRITE_ONLY or READ_ONLY), declare "
 						+ "a subclass with @JsonTypeInfo, and keep code that masks, rounds or converts away from it. "
-						+ "Otherwise mark it @JsonIgnore or transient");
+						+ "Otherwise mark it @JsonIgnore, or give it the keyword transient");
 	}
 
 	static Finding reordered(String member) {

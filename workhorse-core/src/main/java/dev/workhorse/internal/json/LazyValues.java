@@ -1,6 +1,7 @@
 package dev.workhorse.internal.json;
 
 import java.lang.reflect.Method;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,9 @@ final class LazyValues {
 
 	private static final String HIBERNATE = "org.hibernate.Hibernate";
 
-	private static final @Nullable Method IS_INITIALIZED = findIsInitialized(LazyValues.class.getClassLoader());
+	private static final @Nullable Method IS_INITIALIZED = find("isInitialized");
+
+	private static final @Nullable Method UNPROXY = find("unproxy");
 
 	private LazyValues() {
 	}
@@ -25,9 +28,19 @@ final class LazyValues {
 				&& Boolean.FALSE.equals(ReflectionUtils.invokeMethod(IS_INITIALIZED, null, value));
 	}
 
-	private static @Nullable Method findIsInitialized(@Nullable ClassLoader loader) {
-		return (ClassUtils.isPresent(HIBERNATE, loader)) ? ClassUtils
-			.getMethodIfAvailable(ClassUtils.resolveClassName(HIBERNATE, loader), "isInitialized", Object.class) : null;
+	/**
+	 * Return the entity of a loaded proxy, whose own fields are empty, or else the value.
+	 */
+	static Object unproxy(Object value) {
+		return (UNPROXY != null && !isUnloaded(value))
+				? Objects.requireNonNull(ReflectionUtils.invokeMethod(UNPROXY, null, value)) : value;
+	}
+
+	private static @Nullable Method find(String method) {
+		ClassLoader loader = LazyValues.class.getClassLoader();
+		return (ClassUtils.isPresent(HIBERNATE, loader))
+				? ClassUtils.getMethodIfAvailable(ClassUtils.resolveClassName(HIBERNATE, loader), method, Object.class)
+				: null;
 	}
 
 }

@@ -20,6 +20,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.UUID;
 
+import dev.workhorse.payload.internal.FullerForms;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +37,7 @@ final class Scalars {
 		@Override
 		protected Boolean computeValue(Class<?> type) {
 			return Enum.class.isAssignableFrom(type) || (type.isArray() && type.getComponentType().isPrimitive())
-					|| (type.getName().startsWith("java.")
+					|| FullerForms.isPath(type) || (type.getName().startsWith("java.")
 							&& TYPES.stream().anyMatch((scalar) -> scalar.isAssignableFrom(type)));
 		}
 	};

@@ -1,6 +1,9 @@
 package dev.workhorse.payload.internal;
 
 import java.sql.Timestamp;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.OffsetTime;
 import java.time.ZoneId;
@@ -19,9 +22,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes and reads the times that neither a pattern nor a number describes completely.
- * Their {@linkplain FullerForms fuller form} is ISO-8601 text, whatever the mapper's
- * format.
+ * Writes and reads the times that a pattern or a date format can cut. Their
+ * {@linkplain FullerForms fuller form} is ISO-8601 text, whatever the mapper's format.
  */
 public final class ExactTimes {
 
@@ -37,6 +39,7 @@ public final class ExactTimes {
 
 	private static final Map<Class<?>, Function<String, Object>> PARSERS = Map.of(OffsetDateTime.class,
 			OffsetDateTime::parse, OffsetTime.class, OffsetTime::parse, ZonedDateTime.class, ZonedDateTime::parse,
+			Instant.class, Instant::parse, LocalDateTime.class, LocalDateTime::parse, LocalTime.class, LocalTime::parse,
 			Timestamp.class, (text) -> Timestamp.from(OffsetDateTime.parse(text).toInstant()));
 
 	private ExactTimes() {

@@ -20,8 +20,8 @@ import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes months by their names, and the {@link ExactTimes}, with Jackson 2. The
- * application's own serializers are left alone.
+ * Writes months by their names, paths as given, and the {@link ExactTimes}, with Jackson
+ * 2. The application's own serializers are left alone.
  */
 final class Jackson2FullerTimes extends BeanSerializerModifier {
 
@@ -52,7 +52,7 @@ final class Jackson2FullerTimes extends BeanSerializerModifier {
 		if (type == Timestamp.class) {
 			return new TimestampWriter(serializer, this.ignoresDateFormat);
 		}
-		return (type == Month.class || (this.ignoresPatterns && ExactTimes.appliesTo(type)))
+		return (type == Month.class || FullerForms.isPath(type) || (this.ignoresPatterns && ExactTimes.appliesTo(type)))
 				? ToStringSerializer.instance : serializer;
 	}
 

@@ -160,7 +160,7 @@ class SubscriptionsPageIntegrationTests {
 	@Test
 	void scriptEndsOnlyTheSubscriptionThatItNames() throws Exception {
 		this.workers.deploy(List.of(subscriber("receipt", "paid", "refunded")));
-		assertThat(post("null").body()).contains("'event' is required");
+		assertThat(post("null").body()).contains("'event' is null", "Nothing was changed");
 		assertThat(post("\"piad\"").statusCode()).isEqualTo(404);
 		assertThat(post("\"paid\"").body()).contains("\"outcome\":\"ended\"");
 		assertThat(post("\"paid\"").body()).contains("nothing-to-do");

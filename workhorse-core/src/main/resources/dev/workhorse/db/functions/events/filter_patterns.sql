@@ -1,6 +1,7 @@
 -- Converts an event filter, which maps JSON pointers to values, into JSON documents for an index search with the @>
 -- operator. Every matching payload contains at least one of these documents. There can be several, because a number in
 -- a pointer names either an object member or an array element. Call the function with depth 1.
+-- A condition that several forms meet (see matches) is left out.
 -- Locks nothing.
 -- This is a stored function because it is recursive.
 create function workhorse.filter_patterns(filter jsonb, depth integer) returns jsonb[]
@@ -16,6 +17,7 @@ begin
   for branch in
     select (workhorse.pointer_path(key))[depth] as part, jsonb_object_agg(key, value) as filter
     from jsonb_each(filter)
+    where not starts_with(key, 'any:') and cast(value as text) !~ '^"[-+0-9]+T[0-9:.]+(Z|[-+][0-9:]+)"$'
     group by 1
   loop
     if branch.part is null then

@@ -5,6 +5,7 @@ import java.time.Month;
 import java.util.Date;
 
 import dev.workhorse.payload.internal.ExactTimes;
+import dev.workhorse.payload.internal.FullerForms;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.BeanDescription;
@@ -18,8 +19,8 @@ import tools.jackson.databind.ser.std.StdScalarSerializer;
 import tools.jackson.databind.ser.std.ToStringSerializer;
 
 /**
- * Writes months by their names, and the {@link ExactTimes}, with Jackson 3. The
- * application's own serializers are left alone.
+ * Writes months by their names, paths as given, and the {@link ExactTimes}, with Jackson
+ * 3. The application's own serializers are left alone.
  */
 final class Jackson3FullerTimes extends ValueSerializerModifier {
 
@@ -53,7 +54,8 @@ final class Jackson3FullerTimes extends ValueSerializerModifier {
 		if (type == Month.class) {
 			return new MonthWriter(serializer);
 		}
-		return (this.ignoresPatterns && ExactTimes.appliesTo(type)) ? ToStringSerializer.instance : serializer;
+		return (FullerForms.isPath(type) || (this.ignoresPatterns && ExactTimes.appliesTo(type)))
+				? ToStringSerializer.instance : serializer;
 	}
 
 	private static final class MonthWriter extends StdScalarSerializer<Month> {

@@ -6,6 +6,9 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
+import javax.sql.DataSource;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.workhorse.ConcurrencyKey;
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueOutcome;
@@ -13,18 +16,27 @@ import dev.workhorse.JobKey;
 import dev.workhorse.Queue;
 import dev.workhorse.ReadOnlyTransactionException;
 import dev.workhorse.internal.api.PayloadType;
+import dev.workhorse.internal.json.ReadBack;
+import dev.workhorse.payload.Jackson2PayloadCodec;
+import dev.workhorse.payload.PayloadCodec;
+import jakarta.persistence.CollectionTable;
+import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
+import jakarta.persistence.JoinColumn;
 import jakarta.persistence.Table;
 import org.hibernate.proxy.HibernateProxy;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -157,6 +169,24 @@ class JpaTransactionIntegrationTests {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { 2, 3 })
+	void proxyIsReadBackAsItsEntity(int jackson) {
+		PayloadCodec codec = (jackson != 2) ? application.bean(PayloadCodec.class) : new Jackson2PayloadCodec();
+		String id = "tagged " + jackson;
+		orders.place(id, 1);
+		new JdbcTemplate(application.bean(DataSource.class))
+			.execute("create table if not exists order_tags (id text, tags text)");
+		new TransactionTemplate(application.bean(PlatformTransactionManager.class)).executeWithoutResult((status) -> {
+			TaggedOrder proxy = application.bean(EntityManager.class).getReference(TaggedOrder.class, id);
+			assertThat(proxy).isInstanceOf(HibernateProxy.class);
+			proxy.getTags().add("gift");
+			String json = new ReadBack(codec).exactJson(proxy, codec.write(proxy), null, () -> false);
+			assertThat(json).contains(id, "[\"gift\"]");
+			status.setRollbackOnly();
+		});
+	}
+
 	@SpringBootConfiguration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	static class Shop {
@@ -234,6 +264,32 @@ class JpaTransactionIntegrationTests {
 
 		public String getId() {
 			return this.id;
+		}
+
+	}
+
+	@Entity
+	@Table(name = "orders")
+	@JsonIgnoreProperties("hibernateLazyInitializer")
+	public static class TaggedOrder {
+
+		@Id
+		private String id;
+
+		@ElementCollection
+		@CollectionTable(name = "order_tags", joinColumns = @JoinColumn(name = "id"))
+		private List<String> tags = new ArrayList<>();
+
+		public String getId() {
+			return this.id;
+		}
+
+		public List<String> getTags() {
+			return this.tags;
+		}
+
+		public void setTags(List<String> tags) {
+			this.tags = tags;
 		}
 
 	}

@@ -1,6 +1,8 @@
 package dev.workhorse.autoconfigure.internal.payload;
 
+import java.io.File;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.time.Month;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -20,6 +22,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.workhorse.internal.json.ReadBack;
 import dev.workhorse.payload.PayloadException;
+import jakarta.persistence.Transient;
 import org.hibernate.collection.spi.PersistentBag;
 import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.Test;
@@ -113,6 +116,23 @@ class ChangedMembersTests {
 	}
 
 	@Test
+	void fieldThatIsTransientInJpaIsNotComparedUnlessItIsAJsonProperty() {
+		Account account = new Account();
+		account.fresh = false;
+		this.stored.assertStoredAsWritten(account);
+		account.password = "s3cret";
+		this.stored.assertRefused(account, "Account.password").withMessageContaining("the keyword transient");
+	}
+
+	@Test
+	void relativePathStaysRelative() {
+		Path path = Path.of("uploads", "x.csv");
+		this.stored.assertArrives(new Upload(path, null));
+		this.stored.assertArrives(new Upload(null, path.toFile()));
+		this.stored.assertStoredAsWritten(new Upload(path.toAbsolutePath(), path.toFile().getAbsoluteFile()));
+	}
+
+	@Test
 	void contentsOfEntriesAndReferencesAreCompared() {
 		Owner lossy = new Owner(List.of("s3cret"));
 		Owner sound = new Owner(null);
@@ -156,6 +176,22 @@ class ChangedMembersTests {
 	}
 
 	record Owner(@JsonProperty(access = JsonProperty.Access.WRITE_ONLY) List<String> pets) {
+	}
+
+	record Upload(Path path, File file) {
+	}
+
+	static class Account {
+
+		public String name = "Anna";
+
+		@Transient
+		boolean fresh = true;
+
+		@Transient
+		@JsonProperty(access = JsonProperty.Access.WRITE_ONLY)
+		String password;
+
 	}
 
 	static class Animal {

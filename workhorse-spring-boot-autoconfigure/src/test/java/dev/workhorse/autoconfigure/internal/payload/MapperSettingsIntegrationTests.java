@@ -1,5 +1,7 @@
 package dev.workhorse.autoconfigure.internal.payload;
 
+import java.time.Month;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +11,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.conductor.Conductor;
+import dev.workhorse.handler.EventMatch;
+import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.payload.Jackson2PayloadCodec;
@@ -25,6 +30,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 /**
  * Tests requests of an application whose mapper omits values.
@@ -33,6 +39,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class MapperSettingsIntegrationTests {
 
 	private static final Push PUSH = new Push(List.of());
+
+	private static final ZonedDateTime START = ZonedDateTime.parse("2027-03-01T09:00:00+01:00[Europe/Berlin]");
 
 	@AutoClose
 	private final TestDatabase database = TestJobStore.migratedDatabase();
@@ -66,6 +74,30 @@ class MapperSettingsIntegrationTests {
 			.run((context) -> assertThat(answers).containsExactly(deliver(context)));
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { 2, 3 })
+	void waitMatchesAValueInWhicheverFormItsEventIsStored(int jackson) {
+		application(jackson).withBean(Waiter.class).run((context) -> {
+			Conductor conductor = context.getBean(Conductor.class);
+			for (String id : List.of("typed", "map", "text")) {
+				UUID job = context.getBean(Queue.class).enqueue("wait", id);
+				TestJobStore.awaitState(context, job, JobState.WAITING);
+				// So many that the search goes on in the index.
+				for (int days = 1; days <= 9; days++) {
+					conductor.emit("booked", new Booked(id, START.plusDays(days), Month.MARCH));
+				}
+				conductor.emit("booked", Map.of("id", id));
+				conductor.emit("booked", (id.equals("map")) ? Map.of("id", id, "start", START, "month", Month.MARCH)
+						: new Booked(id, START, Month.MARCH));
+				TestJobStore.awaitState(context, job, JobState.SUCCEEDED);
+			}
+			assertThat(context.getBean(Waiter.class).received)
+				.extracting(Booked::id, (booked) -> booked.start().toInstant())
+				.containsExactly(tuple("typed", START.toInstant()), tuple("map", START.toInstant()),
+						tuple("text", START.toInstant()));
+		});
+	}
+
 	private ApplicationContextRunner application(int jackson) {
 		return TestJobStore.application(this.database)
 			.withConfiguration(AutoConfigurations.of((jackson == 2) ? BootMappers.JACKSON2 : BootMappers.JACKSON3))
@@ -81,6 +113,24 @@ class MapperSettingsIntegrationTests {
 	}
 
 	record Push(List<String> commits) {
+	}
+
+	record Booked(String id, ZonedDateTime start, Month month) {
+	}
+
+	static class Waiter {
+
+		private final List<Booked> received = new CopyOnWriteArrayList<>();
+
+		@JobHandler("wait")
+		void handle(String id, JobContext job) {
+			EventMatch match = EventMatch.of("booked").where("/id", id);
+			// The text is what 0.12.0 has stored for the time.
+			match = (id.equals("text")) ? match.where("/start", "2027-03-01T09:00:00+01:00")
+					: match.where("/start", START).where("/month", Month.MARCH);
+			this.received.add(job.awaitEvent("booking", match, Booked.class));
+		}
+
 	}
 
 	static class Handler {

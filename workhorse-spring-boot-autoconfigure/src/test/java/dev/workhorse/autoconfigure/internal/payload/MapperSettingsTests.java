@@ -10,7 +10,11 @@ import java.text.ParseException;
 import java.text.SimpleDateFormat;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.AbstractList;
 import java.util.Collections;
@@ -27,6 +31,7 @@ import java.util.function.Function;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -143,6 +148,27 @@ class MapperSettingsTests {
 		assertThat(stored.json(row)).contains(".000000123Z");
 		stored.assertArrives(row);
 		stored.assertArrives(new Row(Timestamp.from(Instant.ofEpochSecond(0, 123))));
+	}
+
+	@Test
+	void timeThatItsPatternWouldCutIsStoredAsIsoText() {
+		LocalDateTime at = LocalDateTime.parse("2027-03-01T09:00:01.123456");
+		Shift shift = new Shift(at, at.toLocalTime(), at.toInstant(ZoneOffset.UTC), new Date(0));
+		StoredValues stored = storedWith();
+		stored.assertArrives(shift);
+		assertThat(stored.json(shift)).contains("\"at\":\"2027-03-01T09:00:01.123456\"", "\"time\":\"09:00:01.123456\"",
+				"\"instant\":\"2027-03-01T09:00:01.123456Z\"", "\"date\":\"1970-");
+		stored.assertStoredAsWritten(new Shift(at.truncatedTo(ChronoUnit.MINUTES), null, null, null));
+		storedWith("date-format=yyyy-MM-dd").assertArrives(new Shift(at, null, null, new Date(1)));
+	}
+
+	@Test
+	void unreadableMembersDoNotHideAChangedOne() {
+		StoredValues stored = storedWith("property-naming-strategy=SNAKE_CASE");
+		stored.assertRefused(new Mixed(new Ping(1), "s3cret", null, List.of(new Ping(2))), "Mixed.card");
+		stored.assertStoredAsWritten(new Mixed(new Ping(1), null, null, List.of(new Ping(2))));
+		assertThat(stored.json(new Mixed(new Ping(1), null, Instant.EPOCH.atZone(ZoneId.of("Europe/Berlin")), null)))
+			.contains("[Europe/Berlin]", "{\"count\":1}");
 	}
 
 	@Test
@@ -280,6 +306,14 @@ class MapperSettingsTests {
 	}
 
 	record Row(Timestamp at) {
+	}
+
+	record Shift(@JsonFormat(pattern = "yyyy-MM-dd HH:mm") LocalDateTime at,
+			@JsonFormat(pattern = "HH:mm") LocalTime time,
+			@JsonFormat(pattern = "yyyy-MM-dd HH:mm:ss", timezone = "UTC") Instant instant, Date date) {
+	}
+
+	record Mixed(Action firstAction, @Masked String card, ZonedDateTime at, List<Action> others) {
 	}
 
 	record Visit(LocalDateTime at) {

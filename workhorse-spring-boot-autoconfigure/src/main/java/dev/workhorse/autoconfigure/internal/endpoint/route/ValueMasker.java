@@ -70,8 +70,13 @@ public final class ValueMasker {
 			return filter;
 		}
 		Map<String, @Nullable Object> result = new LinkedHashMap<>();
-		conditions.forEach((pointer, value) -> result.put(pointer.toString(), sanitized(
-				"payload" + pointer.toString().replaceAll("/(\\d+)(?=/|$)", "[$1]").replace('/', '.'), value, 1)));
+		conditions.forEach((key, stored) -> {
+			// Of a value that is awaited in several forms, the first is the mapper's.
+			String pointer = key.toString().replaceFirst("^any:", "");
+			Object value = (!pointer.equals(key) && stored instanceof List<?> forms) ? forms.get(0) : stored;
+			result.put(pointer,
+					sanitized("payload" + pointer.replaceAll("/(\\d+)(?=/|$)", "[$1]").replace('/', '.'), value, 1));
+		});
 		return result;
 	}
 
