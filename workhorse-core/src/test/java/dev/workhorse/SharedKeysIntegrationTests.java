@@ -8,12 +8,15 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
+import dev.workhorse.conductor.Conductor;
 import dev.workhorse.conductor.EmitOptions;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.conductor.InvokeRequest;
 import dev.workhorse.conductor.InvokeResult;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.CancelOutcome;
+import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.MoveOutcome;
 import dev.workhorse.runtime.Workhorse;
@@ -166,6 +169,84 @@ class SharedKeysIntegrationTests {
 		assertThat(this.nodes.job(letter).state()).isNotEqualTo(JobState.FAILED);
 		assertThat(send(use, GLOBEX)).isEqualTo(other);
 		assertThat(database.payload(letter)).contains("acme");
+	}
+
+	@Test
+	void bulkRetryRunsNoOldContentAfterTheKeyHasReturnedFromAnotherCustomer() {
+		InvokeOptions latest = InvokeOptions.latest("1");
+		UUID letter = this.node.conductor().invoke(this.key, ACME, latest);
+		StoredState.FAILED.bringAbout(database.jdbc(), letter);
+		for (Edit later : List.of(GLOBEX, ACME)) {
+			StoredState.SUCCEEDED.bringAbout(database.jdbc(), this.node.conductor().invoke(this.key, later, latest));
+		}
+		this.node.jobs().retryAll(DeadLetterFilter.all().ofType(this.key), this.key, ADA, false);
+		assertThat(this.nodes.job(letter).state()).isEqualTo(JobState.FAILED);
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "DEDUPE", "LATEST" })
+	void anotherCustomerNeitherFindsNorCancelsAJobByItsKey(Use use) {
+		Conductor conductor = this.node.conductor();
+		for (Edit edit : List.of(NOBODY, ACME)) {
+			this.key = database.unique("key");
+			InvokeOptions options = (InvokeOptions) options(use);
+			this.tenantOfThread = "acme";
+			UUID job = send(use, edit);
+			sendAll(use, edit, edit);
+			Object before = database.snapshot(job);
+			this.tenantOfThread = "globex";
+			assertConflict(() -> conductor.cancel("edit", options, ADA), "concurrencyKey", job);
+			UUID other = database.transaction().execute((status) -> {
+				assertConflict(() -> conductor.findUnfinished("edit", options), "concurrencyKey", job);
+				assertConflict(() -> conductor.cancel("edit", options, ADA), "concurrencyKey", job);
+				return this.node.queue().enqueue("other", 1);
+			});
+			assertThat(database.payload(other)).isEqualTo("1");
+			assertThat(database.snapshot(job)).isEqualTo(before);
+			assertThat(conductor.findUnfinished("edit", options.concurrencyKey("acme"))).contains(job);
+			this.tenantOfThread = null;
+			assertThat(conductor.findUnfinished("edit", options)).contains(job);
+			this.tenantOfThread = "acme";
+			assertThat(conductor.cancel("edit", options, ADA)).isEqualTo(CancelOutcome.CANCELLED);
+			this.tenantOfThread = "globex";
+			assertThat(conductor.cancel("edit", options, ADA)).isEqualTo(CancelOutcome.NOT_FOUND);
+		}
+	}
+
+	@Test
+	void redriveAndStartedJobAreNotCancelledByAnotherCustomer() {
+		InvokeOptions latest = InvokeOptions.latest(this.key);
+		this.tenantOfThread = "acme";
+		UUID letter = send(Use.LATEST, NOBODY);
+		StoredState.FAILED.bringAbout(database.jdbc(), letter);
+		this.node.jobs().redrive(letter, this.key, ADA);
+		UUID redrive = this.node.conductor().findUnfinished("edit", latest).orElseThrow();
+		StoredState.RUNNING.bringAbout(database.jdbc(), redrive);
+		this.tenantOfThread = null;
+		assertThat(send(Use.LATEST, NOBODY)).isNotEqualTo(redrive);
+		this.tenantOfThread = "globex";
+		assertConflict(() -> this.node.conductor().cancel("edit", latest, ADA), "concurrencyKey", redrive);
+	}
+
+	@Test
+	void customerCancelsItsJobWhoseConcurrencyKeyCameFromThePayloadOrAnOption() {
+		InvokeOptions latest = InvokeOptions.latest(this.key);
+		this.tenantOfThread = "acme";
+		send(Use.LATEST, new Edit("shipment-7"));
+		assertThat(this.node.conductor().cancel("edit", latest, ADA)).isEqualTo(CancelOutcome.CANCELLED);
+		send(Use.LATEST, NOBODY);
+		send(Use.LATEST, List.of(NOBODY), List.of("shared"));
+		assertThat(this.node.conductor().cancel("edit", latest, ADA)).isEqualTo(CancelOutcome.CANCELLED);
+	}
+
+	@Test
+	void resolverThatNeedsAPayloadDoesNotStopACancel() {
+		Conductor conductor = this.nodes
+			.start((builder) -> builder.manual().concurrencyKeys((name, payload) -> payload.toString()))
+			.conductor();
+		InvokeOptions latest = InvokeOptions.latest(this.key);
+		assertThat(concurrencyKeyOf(conductor.invoke("edit", "acme", latest))).isEqualTo("acme");
+		assertThat(conductor.cancel("edit", latest, ADA)).isEqualTo(CancelOutcome.CANCELLED);
 	}
 
 	@Test

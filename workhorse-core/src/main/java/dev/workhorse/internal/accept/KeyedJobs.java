@@ -3,7 +3,6 @@ package dev.workhorse.internal.accept;
 import java.util.Optional;
 import java.util.UUID;
 
-import dev.workhorse.internal.key.KeyDigest;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.CancelOutcome;
 
@@ -13,8 +12,8 @@ import dev.workhorse.operations.CancelOutcome;
  */
 public interface KeyedJobs {
 
-	Optional<UUID> findNewest(KeyDigest key);
+	Optional<UUID> findNewest(KeyLookup key);
 
-	CancelOutcome cancel(KeyDigest key, Audit audit);
+	CancelOutcome cancel(KeyLookup key, Audit audit);
 
 }

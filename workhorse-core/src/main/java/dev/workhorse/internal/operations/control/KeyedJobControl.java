@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
+import dev.workhorse.internal.accept.KeyLookup;
 import dev.workhorse.internal.accept.KeyedJobs;
-import dev.workhorse.internal.key.KeyDigest;
 import dev.workhorse.internal.removal.JobLocks;
 import dev.workhorse.internal.removal.JobRemoval;
 import dev.workhorse.internal.sql.AuditValues;
@@ -38,12 +38,12 @@ public final class KeyedJobControl implements KeyedJobs {
 	}
 
 	@Override
-	public Optional<UUID> findNewest(KeyDigest key) {
+	public Optional<UUID> findNewest(KeyLookup key) {
 		return this.transaction.execute((session) -> findNewestFirst(session, key)).stream().findFirst();
 	}
 
 	@Override
-	public CancelOutcome cancel(KeyDigest key, Audit audit) {
+	public CancelOutcome cancel(KeyLookup key, Audit audit) {
 		String details = AuditValues.json(audit).put("interrupt", false).toString();
 		Map<UUID, CancelOutcome> outcomes = this.transaction.write("cancel a job", (session) -> {
 			session.begin();
@@ -61,7 +61,7 @@ public final class KeyedJobControl implements KeyedJobs {
 
 	// Until its holder is locked, a key can pass to another job. So look again after
 	// each lock.
-	private static List<UUID> lockNewestFirst(Session session, KeyDigest key) {
+	private static List<UUID> lockNewestFirst(Session session, KeyLookup key) {
 		List<UUID> locked = List.of();
 		List<UUID> found = findNewestFirst(session, key);
 		while (!found.isEmpty() && !found.equals(locked)) {
@@ -72,10 +72,16 @@ public final class KeyedJobControl implements KeyedJobs {
 		return found;
 	}
 
-	private static List<UUID> findNewestFirst(Session session, KeyDigest key) {
-		return session.jdbc()
-			.query(FIND_UNFINISHED_OF_KEY, new MapSqlParameterSource("key_hash", key.bytes()),
-					(row, index) -> row.getObject("id", UUID.class));
+	private static List<UUID> findNewestFirst(Session session, KeyLookup key) {
+		MapSqlParameterSource values = new MapSqlParameterSource("key_hash", key.digest().bytes());
+		return session.jdbc().query(FIND_UNFINISHED_OF_KEY, values, (row, index) -> {
+			UUID jobId = row.getObject("id", UUID.class);
+			String owner = row.getString("customer");
+			if (owner != null && key.customer() != null && !owner.equals(key.customer())) {
+				throw key.conflictWith(jobId);
+			}
+			return jobId;
+		});
 	}
 
 }
