@@ -102,7 +102,7 @@ class LinkedPayloadsIntegrationTests {
 	}
 
 	private static Finding compare(Object given, Object copy) {
-		return new ChangedValue(String::valueOf, (part) -> part, false).find(given, copy);
+		return new ChangedValue(String::valueOf, (part) -> part, false).find(given, copy, List.of());
 	}
 
 	private static Link ring(int length) {
