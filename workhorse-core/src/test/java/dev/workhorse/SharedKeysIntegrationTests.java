@@ -17,6 +17,7 @@ import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.CancelOutcome;
 import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.MoveOutcome;
 import dev.workhorse.runtime.Workhorse;
@@ -86,6 +87,30 @@ class SharedKeysIntegrationTests {
 			return this.node.queue().enqueue("other", 1);
 		});
 		assertThat(database.payload(other)).isEqualTo("1");
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "IDEMPOTENCY", "THROTTLE", "WITHOUT_FOLLOW_UP", "DEDUPE" })
+	void keyOfAnErasedJobDropsHerRepeatButIsAConflictForAnotherCustomer(Use use) {
+		UUID job = sendAndErase(use);
+		assertConflict(() -> send(use, GLOBEX), "concurrencyKey", job);
+		assertThat(send(use, ACME)).isEqualTo(job);
+		assertThat(database.payload(job)).isEqualTo("null");
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "WHILE_UNFINISHED", "DEBOUNCE", "LATEST", "THROTTLE_SLOT", "DEBOUNCE_SLOT" })
+	void anotherCustomerGetsAJobUnderTheKeyOfAnErasedOneThatOnlyDropsRedeliveries(Use use) {
+		UUID erased = sendAndErase(use);
+		UUID job = send(use, GLOBEX);
+		assertThat(job).isNotNull().isNotEqualTo(erased);
+		assertThat(database.payload(job)).contains("globex");
+	}
+
+	private UUID sendAndErase(Use use) {
+		UUID job = send(use, ACME);
+		this.node.jobs().erase(JobSearch.all().among(List.of(job)), ADA);
+		return job;
 	}
 
 	@ParameterizedTest

@@ -1,4 +1,4 @@
-package dev.workhorse.internal.search;
+package dev.workhorse.internal.key;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -11,12 +11,12 @@ import java.util.UUID;
  * the value later without storing it. The result equals that of the SQL function
  * {@code origin_mark}.
  */
-final class TagHashes {
+public final class TagHashes {
 
 	private TagHashes() {
 	}
 
-	static long of(UUID salt, String kind, String value) {
+	public static long of(UUID salt, String kind, String value) {
 		try {
 			byte[] text = (salt + " " + kind + " " + value).getBytes(StandardCharsets.UTF_8);
 			return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(text)).getLong();
