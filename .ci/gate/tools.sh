@@ -14,6 +14,7 @@ install_packages() {
 	command -v gpg-agent > /dev/null || missing+=(gnupg)
 	command -v zip > /dev/null || missing+=(zip)
 	[ -x /usr/sbin/pgbouncer ] || missing+=(pgbouncer)
+	[ -x /usr/sbin/pgpool ] || missing+=(pgpool2)
 	# for pg_dump and psql, with a server that they can dump
 	compgen -G '/usr/lib/postgresql/1[5-9]/bin/initdb' > /dev/null || missing+=(postgresql)
 	if [ ${#missing[@]} -gt 0 ]; then

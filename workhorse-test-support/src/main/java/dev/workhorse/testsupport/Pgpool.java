@@ -63,14 +63,14 @@ public final class Pgpool implements AutoCloseable {
 	}
 
 	/**
-	 * Whether this machine has a Pgpool-II on its {@code PATH}.
+	 * Whether this machine has a Pgpool-II on its {@code PATH} or in {@code /usr/sbin}.
 	 */
 	public static boolean isInstalled() {
 		return program().isPresent();
 	}
 
 	private static Optional<Path> program() {
-		return Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
+		return Stream.of((System.getenv("PATH") + File.pathSeparator + "/usr/sbin").split(File.pathSeparator, -1))
 			.map((folder) -> Path.of(folder, "pgpool"))
 			.filter(Files::isExecutable)
 			.findFirst();

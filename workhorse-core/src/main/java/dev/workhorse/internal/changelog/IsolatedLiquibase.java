@@ -53,7 +53,7 @@ public final class IsolatedLiquibase {
 			// Make a lazy DataSource choose its database now, while still on the caller's
 			// thread.
 			connection.getMetaData();
-			apply(run, connection);
+			apply(run, QueriesOnPrimary.on(connection));
 		}
 		catch (SQLException ex) {
 			throw new ChangelogException(ex);

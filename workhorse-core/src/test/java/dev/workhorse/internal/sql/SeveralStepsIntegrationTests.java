@@ -88,8 +88,8 @@ class SeveralStepsIntegrationTests {
 			}
 			node.stop(Duration.ZERO);
 			assertThat(statementsOfSeveralSteps()).isNotEmpty()
-				.filteredOn(
-						(statement) -> counter.sql().stream().noneMatch((sent) -> sent.startsWith(statement.text())))
+				.filteredOn((
+						statement) -> counter.sql().stream().noneMatch((sent) -> sent.startsWith(statement.sentText())))
 				.extracting(SqlStatement::path)
 				.isEmpty();
 		}

@@ -7,6 +7,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.worker.AbstractPartsTests;
 import dev.workhorse.internal.worker.claim.QueueSettings.Limits;
 import dev.workhorse.internal.worker.claim.QueueSettings.Rate;
@@ -265,7 +266,7 @@ class LimitedClaimShortcutsIntegrationTests extends AbstractPartsTests {
 				kinds.add(FEW);
 			}
 			else {
-				kinds.add((sql.startsWith("select true as found")) ? PRE_CHECK : sql);
+				kinds.add((sql.startsWith(SqlStatement.ON_PRIMARY + "select true as found")) ? PRE_CHECK : sql);
 			}
 		}
 		this.counter.reset();

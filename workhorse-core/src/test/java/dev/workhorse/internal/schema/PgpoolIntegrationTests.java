@@ -1,18 +1,19 @@
-package dev.workhorse.docs;
+package dev.workhorse.internal.schema;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 import javax.sql.DataSource;
 
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.sql.Backend;
+import dev.workhorse.operations.JobSearch;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
@@ -26,36 +27,67 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Runs a worker behind Pgpool-II, with the settings of
- * {@code docs/operating/database.md}.
+ * Runs a worker behind Pgpool-II, whose standby gets every read that it can balance.
  */
 @NullMarked
 @Tag(Kind.PROCESS)
 @EnabledIf(value = "dev.workhorse.testsupport.Pgpool#isInstalled", disabledReason = "There is no Pgpool-II")
-class PgpoolDocsIntegrationTests {
+class PgpoolIntegrationTests {
 
-	private static final String SETTINGS = Pattern.compile("(?m)^\\| `(\\w+)` \\| `off` \\|")
-		.matcher(Docs.page("operating/database.md"))
-		.results()
-		.map((row) -> row.group(1) + " = off\n")
-		.collect(Collectors.joining());
+	private static final String SETTINGS = "failover_on_backend_shutdown = off";
+
+	private static final HandlerDefinition IDLE = HandlerDefinition.of("other", String.class, (order, job) -> true);
 
 	@AutoClose
-	private final OwnPostgresServer primary = PostgresServer.startOwn();
+	private final OwnPostgresServer primary = PostgresServer
+		.startOwn(Map.of("logging_collector", "on", "log_statement", "all"));
 
 	@AutoClose
 	private final OwnPostgresServer standby = this.primary.startStandby();
 
 	private final JdbcTemplate direct = jdbc(this.primary.server().jdbcUrl());
+
+	@Test
+	void startNamesTheSettingThatWouldDetachThePrimary(@TempDir Path directory) throws IOException {
+		try (Pgpool pgpool = start(directory, "")) {
+			DataSource pooled = new DriverManagerDataSource(pgpool.jdbcUrl(this.primary.server().jdbcUrl()));
+			assertThatExceptionOfType(SchemaException.class).isThrownBy(() -> start(pooled, IDLE))
+				.withMessageContaining(SETTINGS);
+		}
+	}
+
+	@Test
+	void sessionThatIsOlderThanItsClientShowsThePooler(@TempDir Path directory) throws IOException {
+		try (Pgpool pgpool = start(directory, "num_init_children = 1\nload_balance_mode = off")) {
+			// Pgpool-II reuses no session of the database postgres.
+			this.direct.execute("create database shop");
+			Polling.await("the standby")
+				.ignoreExceptions()
+				.until(() -> jdbc(this.standby.server().jdbcUrl("shop")).queryForObject("select true", Boolean.class));
+			DataSource pooled = new DriverManagerDataSource(pgpool.jdbcUrl(this.primary.server().jdbcUrl("shop")));
+			assertThat(new JdbcTemplate(pooled).execute(Backend::isDirect)).as("by the process id").isTrue();
+			assertThatExceptionOfType(SchemaException.class)
+				.isThrownBy(() -> PgpoolCheck.refuseIfUnsafe(pooled, Duration.ZERO));
+		}
+	}
+
+	@Test
+	void plainServerIsNotAskedForPgpool() {
+		// Liquibase finds out by an error that its tables are absent.
+		Workhorse.builder(this.direct.getDataSource()).build().prepareSchema();
+		int beforeTheStart = log(this.primary).length();
+		start(this.direct.getDataSource(), IDLE).stop(Duration.ZERO);
+		assertThat(log(this.primary).substring(beforeTheStart)).contains("workhorse.")
+			.doesNotContain("pgpool", "ERROR:");
+	}
 
 	@Test
 	void primaryStaysAttachedWhenATakeoverEndsAHandlersSession(@TempDir Path directory) throws IOException {
@@ -71,7 +103,7 @@ class PgpoolDocsIntegrationTests {
 				session.complete(new JdbcTemplate(pooled).queryForObject("select pg_backend_pid()", Integer.class));
 				return testEnded.join();
 			}).inTransaction());
-			Workhorse other = start(pooled, HandlerDefinition.of("other", String.class, (order, job) -> true));
+			Workhorse other = start(pooled, IDLE);
 			try {
 				UUID job = node.queue().enqueue("book", "order");
 				Polling.await("the handler").until(session::isDone);
@@ -94,11 +126,10 @@ class PgpoolDocsIntegrationTests {
 		}
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "", "load_balance_mode = on\ndatabase_redirect_preference_list = 'postgres:primary'" })
-	void effectRunsOnceAlthoughTheStandbyLags(String alternative, @TempDir Path directory) throws IOException {
+	@Test
+	void effectRunsOnceAlthoughTheStandbyLags(@TempDir Path directory) throws IOException {
 		AtomicInteger charges = new AtomicInteger();
-		try (Pgpool pgpool = start(directory, SETTINGS + alternative)) {
+		try (Pgpool pgpool = start(directory, SETTINGS)) {
 			DataSource pooled = new DriverManagerDataSource(pgpool.jdbcUrl(this.primary.server().jdbcUrl()));
 			Workhorse node = start(pooled, HandlerDefinition.of("book", String.class, (order, job) -> {
 				job.effect("charge", Integer.class, charges::incrementAndGet);
@@ -116,6 +147,8 @@ class PgpoolDocsIntegrationTests {
 				replica.execute("select pg_wal_replay_pause()");
 				assertThat(awaitEnd(node.queue().enqueue("book", "order"))).isEqualTo("succeeded");
 				assertThat(charges).hasValue(1);
+				assertThat(node.jobs().stream(JobSearch.all())).hasSize(1);
+				assertThat(log(this.standby)).contains("pg_wal_replay_pause").doesNotContain("workhorse.");
 			}
 			finally {
 				node.stop(Duration.ZERO);
@@ -141,6 +174,11 @@ class PgpoolDocsIntegrationTests {
 			.until(() -> this.direct.queryForList("select state from workhorse.job_outcome where job_id = ?",
 					String.class, job), (states) -> !states.isEmpty())
 			.get(0);
+	}
+
+	private static String log(OwnPostgresServer server) {
+		return jdbc(server.server().jdbcUrl()).queryForObject("select pg_read_file(pg_current_logfile())",
+				String.class);
 	}
 
 	private static JdbcTemplate jdbc(String url) {
