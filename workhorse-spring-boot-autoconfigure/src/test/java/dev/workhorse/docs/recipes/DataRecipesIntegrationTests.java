@@ -108,24 +108,25 @@ class DataRecipesIntegrationTests {
 
 	@Test
 	void revokeClosesWhatDefaultPrivilegesHaveOpened() {
-		assertThatReaderEmitsUntil(
-				Recipe.of("../learning/events-from-sql.md", "Let another role emit").inline("revoke"));
+		String revoke = Recipe.of("../learning/events-from-sql.md", "Let another role emit").inline("revoke");
+		assertThatReaderEmitsUntil(() -> this.database.jdbc().execute(revoke));
 	}
 
 	@Test
-	void revokeClosesWhatARestoreWithoutPrivilegesHasOpened() {
+	void firstNodeClosesWhatARestoreWithoutPrivilegesHasOpened() {
 		Recipe recipe = Recipe.of("backup.md", "Restore a backup");
 		this.database = new ShopDatabase(oldServer.server());
 		shop.run(recipe.inline("pg_restore") + " " + recipe.inline("--no-acl"));
 		this.database.signIn("postgres", "shop").execute("grant pg_read_all_data to reader");
-		assertThatReaderEmitsUntil(recipe.inline("revoke"));
+		assertThatReaderEmitsUntil(
+				() -> shop.configure(this.database.jdbcUrl(), recipe.inline("workhorse.worker")).startNode().close());
 	}
 
-	private void assertThatReaderEmitsUntil(String revoke) {
+	private void assertThatReaderEmitsUntil(Runnable closing) {
 		String emit = "select workhorse.emit('order.paid', '1')";
 		JdbcTemplate reader = this.database.signIn("reader", "shop");
 		reader.execute(emit);
-		this.database.jdbc().execute(revoke);
+		closing.run();
 		assertThatException().isThrownBy(() -> reader.execute(emit))
 			.withStackTraceContaining("permission denied for function emit");
 		this.database.jdbc().execute(emit);
