@@ -34,7 +34,7 @@ final class OwnLimitsTraffic implements Traffic {
 	private static final Duration PERIOD = Duration.ofMillis(200);
 
 	/**
-	 * Set the limits before any node starts, since the first ones can take a poll.
+	 * Set the limits before any node starts, so that they apply to every claim.
 	 */
 	static void setLimits(DataSource dataSource) {
 		KeyLimits limits = Workhorse.builder(dataSource).build().jobs().keyLimits();

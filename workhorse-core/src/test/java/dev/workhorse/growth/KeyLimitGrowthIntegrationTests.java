@@ -65,8 +65,8 @@ class KeyLimitGrowthIntegrationTests extends AbstractGrowthTests {
 		long without = withPlans("other", 0, true, limits, this::blocksOfAJob);
 		long beside = withPlans("other", MANY, true, limits, this::blocksOfAJob);
 		System.out.printf("Blocks of a job, limit %s: %d without plans, %d beside many%n", limit, without, beside);
-		// Only a queue with limits per key looks its keys up.
-		assertThat(beside).isPositive().isLessThanOrEqualTo((limit.equals("none")) ? without : without * 11 / 10);
+		// A queue without limits only looks for its first plan, in a higher index.
+		assertThat(beside).isPositive().isLessThanOrEqualTo((limit.equals("none")) ? without + 2 : without * 11 / 10);
 	}
 
 	private long withPlans(String queue, int plans, boolean withRate, LongSupplier cost) {

@@ -27,6 +27,8 @@ final class Claim {
 	/** The limits of its concurrency key when it was claimed. */
 	OwnLimits.Limit keyLimit = OwnLimits.Limit.NONE;
 
+	OwnLimits.Limit secondRate = OwnLimits.Limit.NONE;
+
 	long leaseUntil;
 
 	boolean begun;

@@ -32,6 +32,7 @@ final class Claims {
 			job.mayHoldGroup = true;
 			job.claim = new Claim(job, node, held, world.now);
 			job.claim.keyLimit = world.ownLimits.inForce(job.options);
+			job.claim.secondRate = world.ownLimits.secondRate(job.options);
 			claims.add(job.claim);
 		}
 		world.claims.addAll(claims);

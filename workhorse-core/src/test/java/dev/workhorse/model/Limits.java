@@ -55,11 +55,17 @@ final class Limits {
 		Claim latest = running.stream().max(Comparator.comparingLong((each) -> each.claimedAt)).orElse(claim);
 		check((own.concurrency() > 0) ? "concurrency of one key" : "concurrency per key", latest.keyLimit.concurrency(),
 				running);
-		List<Claim> counted = inGroup(recent(this.starts, claim.keyLimit.minutes(), 0), claim.options).stream()
-			.filter((start) -> start.keyLimit.starts() > 0 && isRecent(start, start.keyLimit.minutes(), 0))
+		checkRate((own.starts() > 0) ? "rate of one key" : "rate per key", claim.keyLimit, claim.options);
+		checkRate("rate of one key", claim.secondRate, claim.options);
+	}
+
+	private void checkRate(String name, OwnLimits.Limit rate, Options options) {
+		List<Claim> counted = inGroup(recent(this.starts, rate.minutes(), 0), options).stream()
+			.filter((start) -> start.keyLimit.starts() > 0
+					&& isRecent(start, Math.max(start.keyLimit.minutes(), start.secondRate.minutes()), 0))
 			.filter((start) -> !this.erased.contains(start))
 			.toList();
-		check((own.starts() > 0) ? "rate of one key" : "rate per key", claim.keyLimit.starts(), counted);
+		check(name, rate.starts(), counted);
 	}
 
 	private void check(String name, int limit, List<Claim> counted) {
@@ -98,12 +104,16 @@ final class Limits {
 	/** Whether the job's group, key or schedule may be a reason not to claim it. */
 	boolean mayHoldBack(Job job) {
 		OwnLimits.Limit limit = this.world.ownLimits.inForce(job.options);
+		return isReached(limit.concurrency(), inGroup(mayCount(), job.options)) || mayBeUsedUp(limit, job.options)
+				|| mayBeUsedUp(this.world.ownLimits.secondRate(job.options), job.options) || mayWaitForHandler(job);
+	}
+
+	private boolean mayBeUsedUp(OwnLimits.Limit rate, Options options) {
 		List<Claim> chargedOrClaimed = Stream
-			.concat(recent(this.charged, limit.minutes(), RATE_MARGIN).stream(),
+			.concat(recent(this.charged, rate.minutes(), RATE_MARGIN).stream(),
 					this.world.claims(Claim::awaitsSlot).stream())
 			.toList();
-		return isReached(limit.concurrency(), inGroup(mayCount(), job.options))
-				|| isReached(limit.starts(), inGroup(chargedOrClaimed, job.options)) || mayWaitForHandler(job);
+		return isReached(rate.starts(), inGroup(chargedOrClaimed, options));
 	}
 
 	private boolean mayWaitForHandler(Job job) {

@@ -14,7 +14,7 @@ import dev.workhorse.operations.KeyLimits;
 
 /**
  * The limits that single concurrency keys have of their own. Each claim must obey them at
- * once, except that the nodes need a poll for a queue's first limit and first rate.
+ * once, but after a queue's first limit and first rate, jobs may wait for a poll.
  */
 final class OwnLimits {
 
@@ -49,6 +49,12 @@ final class OwnLimits {
 		QueueKind kind = this.world.queues.get(options.queue());
 		Limit limit = own(options).or(new Limit(kind.perKey(), kind.ratePerKey(), kind.minutes()));
 		return (kind.ordered()) ? new Limit(1, 0, 0).or(limit) : limit;
+	}
+
+	/** What was set for a job's key, if its rate applies beside that of an override. */
+	Limit secondRate(Options options) {
+		Limit plan = (options.group() != null) ? limit(new Layer(options.queue(), options.group(), false)) : Limit.NONE;
+		return (plan.minutes() != own(options).minutes()) ? plan : Limit.NONE;
 	}
 
 	Limit own(Options options) {

@@ -14,7 +14,6 @@ import dev.workhorse.handler.JobContext;
 import dev.workhorse.racing.Allowances.Limit;
 import dev.workhorse.racing.Allowances.Setting;
 import dev.workhorse.racing.Allowances.Start;
-import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.SchemaMode;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
@@ -87,8 +86,6 @@ class ChangingKeyLimitsIntegrationTests {
 		this.ofQueue = (limitedQueue) ? measure.limit(OF_QUEUE) : Limit.NONE;
 		List.of("a", "b", "c").forEach(this::startNode);
 		set(measure.limit(2));
-		// The first limit of a queue can take a poll.
-		this.nodes.forEach((node) -> Loops.of(node).poll());
 		for (int i = 0; i < 2 * HIGHEST; i++) {
 			enqueue(KEY);
 		}

@@ -20,9 +20,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Limits of single keys, in a queue without limits and in one with a limit per key.
  * <p>
- * A queue's first limit and first rate can take a poll, which no history shows. So in
- * most rounds, a key without jobs has them before the nodes start, and only what the
- * nodes must then know is checked.
+ * A claim that began before a queue's first limit locks no key, so a later claim may not
+ * yet see its jobs. In most rounds, a key without jobs therefore has a limit before the
+ * nodes start. The other rounds do not check the concurrency in the queue without limits.
  */
 final class OwnLimits implements Feature {
 
@@ -127,12 +127,9 @@ final class OwnLimits implements Feature {
 					verdict.saw(FULL);
 				}
 			}
-			if (this.first.starts() != Limit.ANY) {
-				verdict.require(start.recent().size() <= limit.starts(), RATE, start,
-						start.recent().toArray(UUID[]::new));
-				if (start.recent().size() == limit.starts()) {
-					verdict.saw(USED_UP);
-				}
+			verdict.require(start.recent().size() <= limit.starts(), RATE, start, start.recent().toArray(UUID[]::new));
+			if (start.recent().size() == limit.starts()) {
+				verdict.saw(USED_UP);
 			}
 		}
 	}

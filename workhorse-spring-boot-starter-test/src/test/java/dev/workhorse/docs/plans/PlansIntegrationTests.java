@@ -146,7 +146,7 @@ class PlansIntegrationTests {
 	}
 
 	@Test
-	void overrideLiftsTheQuotaOfThePlanOnlyIfItHasARate() {
+	void overrideLiftsTheQuotaOfThePlanOnlyWithTheSamePeriod() {
 		KeyLimit twoADay = KeyLimit.none().withConcurrency(5).withRate(2, Duration.ofDays(1));
 		this.jobs.keyLimits().set("exports", "acme", twoADay, AUDIT);
 		UUID last = exportsOfAcme();
@@ -154,6 +154,9 @@ class PlansIntegrationTests {
 		this.jobs.keyLimits().override("exports", "acme", KeyLimit.none().withConcurrency(4), AUDIT);
 		assertHeld(last, "rate-limit-per-key", "own");
 		this.jobs.keyLimits().override("exports", "acme", KeyLimit.none().withRate(1, Duration.ofMillis(10)), AUDIT);
+		assertHeld(last, "rate-limit-per-key", "own");
+		awaitRunning(2);
+		this.jobs.keyLimits().override("exports", "acme", KeyLimit.none().withRate(9, Duration.ofDays(1)), AUDIT);
 		awaitRunning(5);
 	}
 

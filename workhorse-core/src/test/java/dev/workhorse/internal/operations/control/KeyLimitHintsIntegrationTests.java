@@ -29,7 +29,7 @@ class KeyLimitHintsIntegrationTests extends AbstractSteppedWorkersTests {
 	}
 
 	@Test
-	void firstLimitStopsClaimsUntilAPollSoThatJobsOfItsTransactionObeyIt() {
+	void jobsOfItsOwnTransactionObeyTheFirstLimit() {
 		Workhorse node = start(UnaryOperator.identity());
 		Loops worker = Loops.of(node).obeyOwnHints();
 		worker.poll();

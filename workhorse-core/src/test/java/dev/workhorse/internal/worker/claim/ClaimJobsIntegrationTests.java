@@ -238,6 +238,8 @@ class ClaimJobsIntegrationTests extends AbstractStatementTests {
 			.with("worker", NODE)
 			.with("lease_ms", 30_000)
 			.with("longest_payload", 100)
+			.with("obeys_key_concurrency", false)
+			.with("obeys_key_rate", false)
 			.with("after_ranks", List.of(Short.MIN_VALUE))
 			.with("after_run_ats", List.of("-infinity"))
 			.with("after_ids", List.of(NODE))

@@ -342,6 +342,8 @@ class ClaimWithinLimitsIntegrationTests extends AbstractStatementTests {
 			.with("worker", NODE)
 			.with("lease_ms", 30_000)
 			.with("longest_payload", 100)
+			.with("obeys_key_concurrency", false)
+			.with("obeys_key_rate", false)
 			.with("in_turns", false)
 			.with("ordered", false)
 			.with("first_key", "")

@@ -55,11 +55,19 @@ function raisedRate(next, old) {
  * @param {KeyLimits} limits
  */
 export function raises(entered, { perKey, plan, override, ordered }) {
+  /**
+   * The plan's rate still applies beside a rate with another period.
+   * @type {Raise}
+   */
+  function raisedBesidePlan(next, old) {
+    const planApplies = plan?.rateLimit && next && periodInMilliseconds(next) !== periodInMilliseconds(plan);
+    return (!planApplies || raisedRate(plan, old)) && raisedRate(next, old);
+  }
   /** @type {(member: keyof Limit, raise: Raise) => string | false} */
   function check(member, raise) {
     const lasting = [plan, perKey].find((limit) => limit?.[member]);
     const next = entered[member] ? entered : lasting;
     return raise(next, override?.limit[member] ? override.limit : lasting) || raise(next, lasting);
   }
-  return [!ordered && check('concurrency', raisedConcurrency), check('rateLimit', raisedRate)].filter(Boolean);
+  return [!ordered && check('concurrency', raisedConcurrency), check('rateLimit', raisedBesidePlan)].filter(Boolean);
 }

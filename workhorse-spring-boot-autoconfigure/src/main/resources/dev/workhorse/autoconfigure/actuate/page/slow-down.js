@@ -87,7 +87,8 @@ function OverrideForm({ job, limits, suggested, onDone, close }) {
 
   return html`
     <form onSubmit=${submit} onInput=${read} onChange=${read}>
-      <p class="hint">In each column, the first limit applies. Only your application changes the plan.
+      <p class="hint">In each column, the first limit applies. If the plan’s rate has another period, it applies too.
+        ${' '}Only your application changes the plan.
         ${' '}An empty field overrides nothing. While a key has limits, all keys of its queue take turns.</p>
       <${Fields} limits=${limits} first=${first} />
       <div role="status">${raises(entered, limits).map((text) => html`<p class="warning">${text}</p>`)}</div>
