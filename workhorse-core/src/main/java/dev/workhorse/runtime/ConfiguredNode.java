@@ -42,7 +42,7 @@ final class ConfiguredNode implements LocalNode {
 		return worker().handlers()
 			.values()
 			.stream()
-			.map((handler) -> new Handler(handler.type(), handler.executionTimeout() != null, handler.transactional()))
+			.map((handler) -> new Handler(handler.type(), handler.transactional()))
 			.toList();
 	}
 
@@ -64,6 +64,11 @@ final class ConfiguredNode implements LocalNode {
 	@Override
 	public Pools pools() {
 		return this.stores.current().pools();
+	}
+
+	@Override
+	public String schema() {
+		return this.stores.current().schemaName();
 	}
 
 	@Override

@@ -24,6 +24,7 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerA
 import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
+import org.springframework.util.StringUtils;
 
 /**
  * An application with a database of its own.
@@ -43,7 +44,15 @@ public final class TestJobStore {
 		});
 	}
 
+	/**
+	 * Connect to the database, and open the endpoint to tests that do not sign in.
+	 */
 	public static String[] properties(TestDatabase database) {
+		return StringUtils.addStringToArray(dataSourceProperties(database),
+				"management.endpoint.workhorse.anonymous-access=accept");
+	}
+
+	public static String[] dataSourceProperties(TestDatabase database) {
 		return new String[] { "spring.datasource.url=" + database.jdbcUrl(),
 				"spring.datasource.username=" + database.username(),
 				"spring.datasource.password=" + database.password(), "spring.datasource.hikari.maximum-pool-size=4",

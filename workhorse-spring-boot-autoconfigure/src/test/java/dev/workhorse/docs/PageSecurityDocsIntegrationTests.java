@@ -102,7 +102,7 @@ class PageSecurityDocsIntegrationTests {
 
 	private static ConfigurableApplicationContext start(String base, Class<?>... sources) {
 		return new SpringApplicationBuilder(Application.class).sources(sources)
-			.properties(TestJobStore.properties(database))
+			.properties(TestJobStore.dataSourceProperties(database))
 			.properties(SecurityOnRequest.PROPERTY + "=true", "server.port=0", "spring.main.banner-mode=off",
 					"spring.flyway.enabled=false", "spring.liquibase.enabled=false", "workhorse.worker.enabled=false",
 					"management.endpoints.web.exposure.include=health,prometheus,workhorse",

@@ -54,7 +54,7 @@ class ReserveLoginDocsIntegrationTests {
 
 	private static ConfigurableApplicationContext start() {
 		return new SpringApplicationBuilder(Application.class, HttpBasic.class, Operators.class)
-			.properties(TestJobStore.properties(database))
+			.properties(TestJobStore.dataSourceProperties(database))
 			.properties(SecurityOnRequest.PROPERTY + "=true", "server.port=0", "spring.main.banner-mode=off",
 					"spring.flyway.enabled=false", "spring.liquibase.enabled=false",
 					"spring.datasource.hikari.connection-timeout=5000",

@@ -38,7 +38,7 @@ public final class TokenShop implements AutoCloseable {
 
 	private TokenShop(Class<?> pageChain, String section, String... properties) throws Exception {
 		this.context = new SpringApplicationBuilder(Application.class, pageChain)
-			.properties(TestJobStore.properties(this.database))
+			.properties(TestJobStore.dataSourceProperties(this.database))
 			.properties(SecurityOnRequest.PROPERTY + "=true", "server.port=0", "spring.application.name=shop",
 					"spring.main.banner-mode=off", "spring.flyway.enabled=false", "spring.liquibase.enabled=false",
 					"workhorse.worker.enabled=false", "management.endpoint.workhorse.show-values=when-authorized",

@@ -119,15 +119,15 @@ class OnCallPageIntegrationTests {
 
 	@Test
 	void goLiveCheckIsMetAfterARestartWithItsFix() throws Exception {
-		String fix = "workhorse.worker.execution-timeout=10m";
+		String fix = "spring.datasource.hikari.data-source-properties.socketTimeout=30";
 		chooseOnHomePage("Open the go-live check");
-		assertThat(this.browser.awaitText("execution-timeout is open")).contains(fix, "login is open");
+		assertThat(this.browser.awaitText("socket-timeout is open")).contains("socketTimeout=30", "metrics is open");
 		this.browser.screenshot("sample-go-live");
 
 		this.browser.open("about:blank");
 		this.shop.restart(fix);
 		chooseOnHomePage("Open the go-live check");
-		assertThat(this.browser.awaitText("login is open")).doesNotContain("execution-timeout is");
+		assertThat(this.browser.awaitText("metrics is open")).doesNotContain("socket-timeout is open");
 	}
 
 	private void chooseOnHomePage(String control) throws Exception {

@@ -35,16 +35,20 @@ public interface LocalNode {
 	 */
 	Pools pools();
 
+	/**
+	 * Return the schema of the current job store.
+	 */
+	String schema();
+
 	FirstMinute firstMinute();
 
 	/**
 	 * A handler of this node.
 	 *
 	 * @param type its job type
-	 * @param hasTimeout whether it has an execution timeout, of its own or by default
 	 * @param transactional whether the worker begins a transaction for it
 	 */
-	record Handler(String type, boolean hasTimeout, boolean transactional) {
+	record Handler(String type, boolean transactional) {
 	}
 
 	/**

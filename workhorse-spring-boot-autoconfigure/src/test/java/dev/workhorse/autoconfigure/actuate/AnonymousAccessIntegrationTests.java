@@ -24,7 +24,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,8 +33,6 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.http.HttpHeaders;
@@ -56,12 +53,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for requests that reach the endpoint without a principal.
  */
-@ExtendWith(OutputCaptureExtension.class)
 class AnonymousAccessIntegrationTests {
 
 	private static final String PROPERTY = "management.endpoint.workhorse.anonymous-access";
-
-	private static final String WARNING = "without a signed-in user";
 
 	private static final String SAME_PORT = "management.server.port=";
 
@@ -96,12 +90,11 @@ class AnonymousAccessIntegrationTests {
 
 	@ParameterizedTest
 	@MethodSource({ "withoutALogin", "withAnOptionalLogin" })
-	@Tag(Kind.EXHAUSTIVE)
-	void requestIsRefusedWithTheCure(Class<?> application, WebApplicationType type, String port, CapturedOutput output)
-			throws Exception {
-		start(application, type, port, PROPERTY + "=refuse");
+	void requestIsRefusedWithTheCure(Class<?> application, WebApplicationType type, String port) throws Exception {
+		start(application, type, port);
 		for (HttpRequest.Builder request : List.of(page(), request(""), request("/jobs"), digest(), pause())) {
-			assertThat(send(request)).startsWith("403").contains("require a login", PROPERTY + "=accept");
+			assertThat(send(request)).startsWith("403")
+				.contains("require a login", PROPERTY + "=accept in a development profile");
 		}
 		assertThat(send(request("/new-jobs/mail").header("Content-Type", "application/json")
 			.POST(HttpRequest.BodyPublishers.ofString("{\"action\": \"start\", \"requestId\": \"1\"}"))))
@@ -113,40 +106,32 @@ class AnonymousAccessIntegrationTests {
 				assertThat(send(signedIn(request))).startsWith("200");
 			}
 		}
-		assertThat(output).doesNotContain(WARNING);
 	}
 
 	@ParameterizedTest
 	@MethodSource("withAnOptionalLogin")
 	@Tag(Kind.EXHAUSTIVE)
-	void withoutAChoiceItIsServedAndReportedOnceToTheLogAndToOperators(Class<?> application, WebApplicationType type,
-			String port, CapturedOutput output) throws Exception {
+	void actionWithoutAContentTypeIsRefused(Class<?> application, WebApplicationType type, String port)
+			throws Exception {
 		start(application, type, port);
-		assertThat(send(signedIn(page()))).contains("data-anonymous-read=\"\"", "data-anonymous-write=\"\"");
-		assertThat(output).doesNotContain(WARNING);
-		for (HttpRequest.Builder request : List.of(request("/jobs"), digest(), pause(), pause())) {
-			assertThat(send(request)).startsWith("200");
-		}
-		assertThat(pausedQueues()).contains(this.queue);
-		assertThat(output).containsOnlyOnce("to read jobs " + WARNING).containsOnlyOnce("to change jobs " + WARNING);
-		assertThat(send(signedIn(page()))).contains("data-anonymous-read=\"2", "data-anonymous-write=\"2");
+		assertThat(send(signedIn(request("/queues/" + this.queue + "?action=pause&reason=test"))
+			.POST(HttpRequest.BodyPublishers.noBody()))).startsWith("415");
+		assertThat(pausedQueues()).doesNotContain(this.queue);
 	}
 
 	@Test
-	void acceptedRequestIsNotReportedAndTheAnonymousTokenSeesNoValues(CapturedOutput output) throws Exception {
+	void acceptedRequestIsServedAndTheAnonymousTokenSeesNoValues() throws Exception {
 		start(AnonymousToken.class, WebApplicationType.REACTIVE, PROPERTY + "=accept",
 				"management.endpoint.workhorse.show-values=when-authorized");
 		UUID job = this.shop.getBean(Queue.class).enqueue("mail", "private");
 		assertThat(send(pause())).startsWith("200");
 		assertThat(send(request("/jobs/" + job))).startsWith("200").doesNotContain("private");
 		assertThat(send(signedIn(request("/jobs/" + job)))).contains("private");
-		assertThat(send(page())).contains("data-anonymous-read=\"\"", "data-anonymous-write=\"\"");
-		assertThat(output).doesNotContain(WARNING);
 	}
 
 	@Test
 	void jmxAndJavaCallersAreNotRefused() throws Exception {
-		start(Unsecured.class, WebApplicationType.SERVLET, PROPERTY + "=refuse", "spring.jmx.enabled=true",
+		start(Unsecured.class, WebApplicationType.SERVLET, "spring.jmx.enabled=true",
 				"management.endpoints.jmx.exposure.include=workhorse", "management.endpoints.jmx.domain=anonymous");
 		Object root = this.shop.getBean(MBeanServer.class)
 			.invoke(new ObjectName("anonymous:type=Endpoint,name=Workhorse"), "jobStore", new Object[0], new String[0]);
@@ -157,33 +142,25 @@ class AnonymousAccessIntegrationTests {
 	@Test
 	@Tag(Kind.BROWSER)
 	@EnabledIf("dev.workhorse.testsupport.Browser#isPresent")
-	void pageNamesTheLastRequestOrActionAndTheCure() throws Exception {
+	void developerFollowsTheRefusalToAWorkingPage() throws Exception {
 		start(Unsecured.class, WebApplicationType.SERVLET);
 		try (Browser browser = new Browser()) {
 			browser.open(address(""));
-			assertThat(browser.awaitText("without a login. The last one was"))
-				.contains(". Require a login, and set " + PROPERTY + " to refuse. If");
+			assertThat(browser.awaitText("Nobody is signed in")).contains(PROPERTY + "=accept");
+			this.shop.close();
+			start(Unsecured.class, WebApplicationType.SERVLET, PROPERTY + "=accept");
 			send(pause());
-			browser.open("about:blank");
 			browser.open(address(""));
-			browser.awaitText("The last such action was");
-			browser.awaitText(this.queue);
-			browser.assertAccessible();
-			browser.look(1280, 900, false);
-			browser.screenshot("anonymous-1280");
-			browser.look(390, 900, true);
-			browser.screenshot("anonymous-390");
-			assertThat(browser.takeComplaints()).isEmpty();
+			assertThat(browser.awaitText(this.queue)).doesNotContain("login");
 		}
 	}
 
 	private void start(Class<?> application, WebApplicationType type, String... properties) {
 		this.shop = new SpringApplicationBuilder(application).web(type)
-			.properties(TestJobStore.properties(database))
+			.properties(TestJobStore.dataSourceProperties(database))
 			.properties("server.port=0", "spring.main.banner-mode=off", "spring.flyway.enabled=false",
 					"spring.liquibase.enabled=false", "workhorse.worker.enabled=false",
-					"management.endpoints.web.exposure.include=workhorse",
-					"management.endpoint.workhorse.access=unrestricted")
+					"management.endpoints.web.exposure.include=*", "management.endpoint.workhorse.access=unrestricted")
 			.properties(properties)
 			.run();
 	}

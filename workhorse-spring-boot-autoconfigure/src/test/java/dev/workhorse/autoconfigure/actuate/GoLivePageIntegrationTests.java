@@ -27,8 +27,8 @@ class GoLivePageIntegrationTests {
 	void openChecksComeFirstWithTheirFixes() throws Exception {
 		Browser browser = page.open("nodes");
 		assertThat(browser.awaitText("open on shop@web-1"))
-			.containsSubsequence("Go-live check", "login is open", "These have no timeout: book", "pool is open",
-					"spring.datasource.hikari.maximum-pool-size=20", "1 accepted", " met")
+			.containsSubsequence("Go-live check", "pool is open", "spring.datasource.hikari.maximum-pool-size=20",
+					"1 accepted", " met")
 			.doesNotContain("No meter registry", "Prometheus");
 		browser.click("1 accepted");
 		browser.awaitText("no alert tells you");
@@ -40,7 +40,7 @@ class GoLivePageIntegrationTests {
 
 	@Test
 	void snippetIsCopiedOrElseSelected() throws Exception {
-		String snippet = "management.endpoint.workhorse.anonymous-access=refuse";
+		String snippet = "spring.jpa.open-in-view=false";
 		Browser browser = page.open("nodes");
 		browser.awaitText(snippet);
 		browser.run("navigator.clipboard.writeText = async (text) => { window.copied = text; }; true");
@@ -71,7 +71,7 @@ class GoLivePageIntegrationTests {
 		pool.setMaximumPoolSize(20);
 		try {
 			browser.click("Check again");
-			assertThat(browser.awaitText("login is open")).doesNotContain("pool is open", "did not run");
+			assertThat(browser.awaitText("socket-timeout is open")).doesNotContain("pool is open", "did not run");
 		}
 		finally {
 			pool.setMaximumPoolSize(size);

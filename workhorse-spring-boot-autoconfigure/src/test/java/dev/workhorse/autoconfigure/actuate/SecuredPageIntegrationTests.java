@@ -166,7 +166,7 @@ class SecuredPageIntegrationTests {
 	private static ConfigurableApplicationContext start(Class<?> application, String place, TestDatabase store) {
 		return new SpringApplicationBuilder(application)
 			.web((application == Reactive.class) ? WebApplicationType.REACTIVE : WebApplicationType.SERVLET)
-			.properties(TestJobStore.properties(store))
+			.properties(TestJobStore.dataSourceProperties(store))
 			.properties("server.port=0", "spring.main.banner-mode=off", "spring.flyway.enabled=false",
 					"spring.liquibase.enabled=false", "workhorse.worker.enabled=false",
 					"management.endpoints.web.exposure.include=workhorse", "management.endpoints.web.base-path=/manage",

@@ -81,11 +81,8 @@ class DeploymentRecipesIntegrationTests {
 
 	@Test
 	void listedSettingsAreEnoughToGoLive() throws Exception {
-		Recipe recipe = Recipe.of("README.md", "Go live: the production checklist");
-		String address = this.database.jdbcUrl();
-		String settings = recipe.block("properties")
-			.replace("jdbc:postgresql://db/shop?", address + ((address.contains("?")) ? "&" : "?"));
-		this.shop.configure(address, settings, "spring.main.sources=dev.workhorse.docs.PageSecurity",
+		String settings = Recipe.ofPage("README.md").block("properties");
+		this.shop.configure(this.database.jdbcUrl(), settings, "spring.main.sources=dev.workhorse.docs.PageSecurity",
 				"spring.security.user.password=secret", "spring.security.user.roles=OPS");
 		try (ChildJvm node = this.shop.startNode()) {
 			UUID mail = this.client.queue().enqueue(MAIL);
@@ -103,7 +100,7 @@ class DeploymentRecipesIntegrationTests {
 			assertThat(browser.get("/actuator/prometheus").body()).contains("workhorse_");
 			assertThat(browser.get("/actuator/workhorse/issues").statusCode()).isEqualTo(200);
 			assertThat(browser.get("/actuator/workhorse/go-live").body())
-				.contains("{\"name\":\"login\",\"status\":\"met\"", "{\"name\":\"primary\",\"status\":\"met\"")
+				.contains("{\"name\":\"metrics\",\"status\":\"met\"")
 				.doesNotContain("null", "unknown");
 			assertThat(node.lines()).noneMatch((line) -> line.matches(".* (WARN|ERROR) .*workhorse\\.setup.*"));
 			node.terminate();

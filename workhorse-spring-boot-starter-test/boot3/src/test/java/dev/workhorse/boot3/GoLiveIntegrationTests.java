@@ -32,8 +32,8 @@ class GoLiveIntegrationTests {
 			answer.path("checks")
 				.forEach((check) -> statuses.put(check.path("name").asText(), check.path("status").asText()));
 			assertThat(statuses).doesNotContainValue("unknown")
-				.containsAllEntriesOf(Map.of("login", "open", "metrics", "open", "probes", "open", "socket-timeout",
-						"met", "login-timeout", "open", "primary", "accepted"));
+				.containsAllEntriesOf(Map.of("metrics", "open", "probes", "open", "socket-timeout", "met",
+						"login-timeout", "open", "primary", "accepted"));
 			assertThat(answer.findValuesAsText("fix"))
 				.contains("Set management.endpoint.health.group.readiness.include=ping.");
 		}

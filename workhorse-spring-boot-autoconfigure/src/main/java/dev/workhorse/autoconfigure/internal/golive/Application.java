@@ -67,7 +67,16 @@ record Application(ApplicationContext context) {
 	}
 
 	/**
-	 * Whether an Actuator endpoint is served over HTTP.
+	 * Whether a negative port keeps the Actuator from listening.
+	 */
+	boolean hasClosedManagementPort() {
+		Binder binder = Binder.get(this.context.getEnvironment());
+		return binder.bind("management.server.port", Integer.class)
+			.orElseGet(() -> binder.bind("server.port", Integer.class).orElseGet(() -> 0)) < 0;
+	}
+
+	/**
+	 * Whether an Actuator endpoint is exposed over HTTP.
 	 */
 	boolean exposes(String endpoint) {
 		return ACTUATOR_PRESENT && WebEndpoints.include(this, endpoint);

@@ -14,6 +14,8 @@ import org.postgresql.PGConnection;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.namedparam.EmptySqlParameterSource;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+import org.springframework.jdbc.core.namedparam.SqlParameterSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
@@ -27,6 +29,9 @@ final class Database {
 	private static final SqlStatement FIND_CONNECTION_LIMITS = SqlStatement.load(Database.class,
 			"find-connection-limits.sql");
 
+	private static final SqlStatement FIND_UNVACUUMED_TABLES = SqlStatement.load(Database.class,
+			"find-unvacuumed-tables.sql");
+
 	private static final String HIDDEN_DRIVER = "A wrapper hides PostgreSQL's driver.";
 
 	private final Reading<Integer> socketTimeoutMillis;
@@ -39,7 +44,9 @@ final class Database {
 
 	private final Reading<ConnectionLimits> limits;
 
-	private Database(Connection connection) {
+	private final Reading<List<String>> unvacuumedTables;
+
+	private Database(Connection connection, String schema) {
 		// This covers the URL, the pool's driver properties and the driver's defaults.
 		this.socketTimeoutMillis = Reading.of(HIDDEN_DRIVER, connection::getNetworkTimeout);
 		this.url = Reading.of(HIDDEN_DRIVER,
@@ -47,25 +54,28 @@ final class Database {
 		this.pooled = Reading.of("This node could not tell whether a pooler is in between.",
 				() -> !NetworkTimeout.call(connection, Backend::isDirect));
 		this.settings = Reading.of("This node could not read pg_settings.", () -> query(connection, FIND_SETTINGS,
+				EmptySqlParameterSource.INSTANCE,
 				(row, index) -> new Setting(row.getString("name"), row.getString("setting"), row.getString("source"))));
 		this.limits = Reading.of("This node could not read pg_roles or pg_database.",
-				() -> query(connection, FIND_CONNECTION_LIMITS,
+				() -> query(connection, FIND_CONNECTION_LIMITS, EmptySqlParameterSource.INSTANCE,
 						(row, index) -> new ConnectionLimits(row.getInt("reserved"), row.getInt("of_database"),
 								row.getInt("of_role")))
 					.get(0));
+		this.unvacuumedTables = Reading.of("This node could not read pg_class.",
+				() -> query(connection, FIND_UNVACUUMED_TABLES, new MapSqlParameterSource("schema", schema),
+						(row, index) -> row.getString("name")));
 	}
 
-	static Database read(DataSource connections) throws SQLException {
+	static Database read(DataSource connections, String schema) throws SQLException {
 		try (Connection connection = connections.getConnection()) {
-			return new Database(connection);
+			return new Database(connection, schema);
 		}
 	}
 
-	private static <T> List<T> query(Connection connection, SqlStatement statement, RowMapper<T> row)
-			throws SQLException {
-		return NetworkTimeout.call(connection,
-				(same) -> statement.query(new JdbcTemplate(new SingleConnectionDataSource(same, true)),
-						EmptySqlParameterSource.INSTANCE, row));
+	private static <T> List<T> query(Connection connection, SqlStatement statement, SqlParameterSource parameters,
+			RowMapper<T> row) throws SQLException {
+		return NetworkTimeout.call(connection, (same) -> statement
+			.query(new JdbcTemplate(new SingleConnectionDataSource(same, true)), parameters, row));
 	}
 
 	int socketTimeoutMillis() {
@@ -92,6 +102,13 @@ final class Database {
 
 	ConnectionLimits connectionLimits() {
 		return this.limits.get();
+	}
+
+	/**
+	 * The qualified names of the job store's tables for which autovacuum is turned off.
+	 */
+	List<String> unvacuumedTables() {
+		return this.unvacuumedTables.get();
 	}
 
 	/**

@@ -38,7 +38,7 @@ final class Facts {
 	Database database() {
 		if (this.database == null) {
 			this.database = Reading.of("This node could not get a connection to the database.",
-					() -> Database.read(this.node.pools().connections()));
+					() -> Database.read(this.node.pools().connections(), this.node.schema()));
 		}
 		return this.database.get();
 	}

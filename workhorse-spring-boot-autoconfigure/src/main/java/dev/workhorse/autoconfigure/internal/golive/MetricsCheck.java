@@ -41,12 +41,12 @@ final class MetricsCheck extends Check {
 					"No meter registry exports anything" + CONSEQUENCE, Fix
 						.of("Add %s or another registry next to Spring Boot's Actuator, and leave its export on.",
 								"io.micrometer:micrometer-registry-prometheus")
-						.and(exposePrometheus(application)));
+						.and(servePrometheus(application)));
 		}
 		boolean onlyPrometheus = registries.stream().allMatch((name) -> name.startsWith("io.micrometer.prometheus"));
 		List<String> pushManagers = PUSH_MANAGERS.stream().map(application::beanNames).flatMap(List::stream).toList();
-		if (!onlyPrometheus || application.exposes("prometheus")
-				|| pushManagers.stream().anyMatch(application::hasCreated)) {
+		boolean canBeScraped = application.exposes("prometheus") && !application.hasClosedManagementPort();
+		if (!onlyPrometheus || canBeScraped || pushManagers.stream().anyMatch(application::hasCreated)) {
 			return Finding.met("A meter registry exports the meters.");
 		}
 		if (!pushManagers.isEmpty()) {
@@ -61,8 +61,17 @@ final class MetricsCheck extends Check {
 		if (!application.hasWebEndpoints()) {
 			return unknown("The only registry is Prometheus's, and this node has no web endpoints.");
 		}
-		return Finding.open("The only registry is Prometheus's, and its endpoint is not exposed" + CONSEQUENCE,
-				exposePrometheus(application));
+		return Finding.open("The only registry is Prometheus's, and its endpoint is not served" + CONSEQUENCE,
+				servePrometheus(application));
+	}
+
+	private static Fix servePrometheus(Application application) {
+		if (!application.hasClosedManagementPort()) {
+			return exposePrometheus(application);
+		}
+		Fix port = Fix.of("A negative port turns the endpoints off, so set %s or another free port.",
+				"management.server.port=8081");
+		return (application.exposes("prometheus")) ? port : port.and(exposePrometheus(application));
 	}
 
 	private static Fix exposePrometheus(Application application) {

@@ -3,6 +3,4 @@
 -- Index: none.
 select name, setting, source
 from pg_catalog.pg_settings
-where name in ('autovacuum', 'fsync', 'max_connections', 'statement_timeout', 'synchronous_commit',
-               'tcp_keepalives_count', 'tcp_keepalives_idle', 'tcp_keepalives_interval', 'tcp_user_timeout',
-               'track_counts')
+where name in ('autovacuum', 'fsync', 'max_connections', 'statement_timeout', 'synchronous_commit', 'track_counts')

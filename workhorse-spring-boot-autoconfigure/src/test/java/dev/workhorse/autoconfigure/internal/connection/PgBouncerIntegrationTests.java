@@ -42,6 +42,7 @@ class PgBouncerIntegrationTests {
 					for (int i = 0; i < 20; i++) {
 						assertThat(jdbc.queryForObject("select current_setting('enable_seqscan')", String.class))
 							.isEqualTo("on");
+						assertThat(jdbc.queryForObject("show tcp_user_timeout", String.class)).isEqualTo("0");
 					}
 				});
 		}

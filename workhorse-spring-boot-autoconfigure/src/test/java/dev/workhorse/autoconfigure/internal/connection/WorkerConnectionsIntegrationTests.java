@@ -100,6 +100,20 @@ class WorkerConnectionsIntegrationTests {
 	}
 
 	@Test
+	void onlyTheWorkersSessionsGetKeepalives() {
+		try (HikariDataSource application = database.newDataSource((config) -> config.setMinimumIdle(0));
+				WorkerConnections connections = WorkerConnections.of(application, worker(true, 2))) {
+			String changed = """
+					select name || '=' || setting from pg_settings
+					where name like 'tcp%' and source = 'session'""";
+			assertThat(new JdbcTemplate(connections.dataSource()).queryForList(changed, String.class))
+				.containsExactlyInAnyOrder("tcp_keepalives_idle=20", "tcp_keepalives_interval=10",
+						"tcp_keepalives_count=3", "tcp_user_timeout=50000");
+			assertThat(new JdbcTemplate(application).queryForList(changed, String.class)).isEmpty();
+		}
+	}
+
+	@Test
 	void statementThatTheWorkerHasGivenUpDoesNotStayOnTheServer() throws Exception {
 		try (HikariDataSource application = database.newDataSource((config) -> config.setMinimumIdle(0));
 				WorkerConnections connections = WorkerConnections.of(application, worker(true, 2));

@@ -1,14 +1,9 @@
 package dev.workhorse.autoconfigure.internal.golive;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import javax.sql.DataSource;
@@ -58,16 +53,14 @@ class GoLiveFixesIntegrationTests {
 			.administer("""
 					alter role your_role connection limit 30;
 					alter database your_database connection limit 31;
-					alter database your_database set tcp_keepalives_idle = '2h';
 					alter database your_database set synchronous_commit = off;
 					alter role your_role set statement_timeout = '29s';
 					alter system set autovacuum = off;
 					select pg_reload_conf()""");
 		Answer answer = this.shop.check();
 		List<String> open = new ArrayList<>(GoLive.CHECKS.stream().map(Check::name).toList());
-		open.remove("retention");
 		assertThat(answer.open()).isEqualTo(open);
-		assertThat(answer.report().open()).isEqualTo(14);
+		assertThat(answer.report().open()).isEqualTo(11);
 		assertThat(answer.report().node()).isEqualTo("web-1");
 		assertThat(answer.entry("connections").found()).endsWith(
 				"2 nodes like this one need 34 connections, 17 each. The database allows 31. The role allows 30.");
@@ -88,42 +81,12 @@ class GoLiveFixesIntegrationTests {
 	}
 
 	@Test
-	void settingsOfTheManualLeaveNothingOpen() throws IOException {
-		String page = Files.readString(Path.of("../docs/operating/README.md"));
-		List<String> properties = block(page, "properties").lines().filter((line) -> !line.startsWith("#")).toList();
-		for (String property : properties) {
-			if (property.startsWith("spring.datasource.url=")) {
-				this.shop.addToUrl(property.substring(property.indexOf('?') + 1));
-			}
-			else {
-				this.shop.set(property);
-			}
-		}
-		addJpa().withPrometheus()
-			.withTransactionalHandler()
-			.administer(block(page, "sql").replace("shop", "your_role"));
-		assertThat(this.shop.check().met()).hasSameSizeAs(GoLive.CHECKS);
-	}
-
-	private static String block(String page, String language) {
-		return page.split("```" + language + "\n", 2)[1].split("```", 2)[0];
-	}
-
-	@Test
-	void nodesAgreeOnTheLongestRetention() {
-		this.shop.set("workhorse.retention.failed=30d", "workhorse.retention.succeeded=1h");
-		ApplicationContextRunner webNode = new ApplicationContextRunner()
-			.withConfiguration(AutoConfigurations.of(WorkhorseAutoConfiguration.class))
+	void otherLiveNodesCountForTheConnections() {
+		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(WorkhorseAutoConfiguration.class))
 			.withBean(DataSource.class, () -> new SimpleDriverDataSource(new Driver(), this.shop.url()))
-			.withPropertyValues("workhorse.worker.enabled=false", "workhorse.retention.succeeded=90m");
-		List<Answer> answers = new ArrayList<>();
-		webNode.run((other) -> answers.add(this.shop.check()));
-		GoLiveReport.Entry retention = answers.get(0).entry("retention");
-		assertThat(retention.snippets()).containsExactly("workhorse.retention.succeeded=PT1H30M",
-				"workhorse.retention.failed=30d");
-		assertThat(answers.get(0).entry("connections").found()).contains("3 nodes like this one need 51");
-		webNode.withPropertyValues(retention.snippets().toArray(String[]::new))
-			.run((other) -> this.shop.meet(answers.get(0), "retention"));
+			.withPropertyValues("workhorse.worker.enabled=false")
+			.run((other) -> assertThat(this.shop.check().entry("connections").found())
+				.contains("3 nodes like this one need 51"));
 	}
 
 	@Test
@@ -136,20 +99,19 @@ class GoLiveFixesIntegrationTests {
 	}
 
 	@Test
-	void tenHandlersWithoutATimeoutAreNamedAndNeedNoLargerPool() {
-		WorkhorseCustomizer handlers = (builder) -> {
-			IntStream.rangeClosed(10, 21).forEach((i) -> builder.handler(handler("type-" + i)));
-			builder.handler(handler("limited").executionTimeout(Duration.ofHours(1)));
-		};
+	void handlerWithoutATransactionNeedsNoLargerPool() {
+		WorkhorseCustomizer handlers = (builder) -> builder
+			.handler(HandlerDefinition.of("mail", String.class, (payload, context) -> null));
 		Answer answer = this.shop.with((application) -> application.withBean(WorkhorseCustomizer.class, () -> handlers))
 			.check();
-		assertThat(answer.entry("execution-timeout").found()).contains(": type-10, type-11,")
-			.endsWith("type-19 and 2 more.");
-		assertThat(answer.names()).doesNotContain("pool", "open-in-view");
+		assertThat(answer.names()).contains("connections").doesNotContain("pool", "open-in-view");
 	}
 
-	private static HandlerDefinition handler(String type) {
-		return HandlerDefinition.of(type, String.class, (payload, context) -> null);
+	@ParameterizedTest
+	@CsvSource({ "management.server.port=-1, *", "server.port=-1, *", "management.server.port=-1, workhorse" })
+	void prometheusOnAClosedPortExportsNothing(String port, String exposed) {
+		this.shop.withPrometheus().set(port, "management.endpoints.web.exposure.include=" + exposed);
+		this.shop.meet(this.shop.check(), "metrics");
 	}
 
 	@Test
@@ -197,6 +159,20 @@ class GoLiveFixesIntegrationTests {
 	void autovacuumNeedsTheCounts() {
 		this.shop.administer("alter system set track_counts = off; select pg_reload_conf()");
 		this.shop.meet(this.shop.check(), "autovacuum");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "autovacuum_enabled = off", "autovacuum_enabled = 0", "toast.autovacuum_enabled = false" })
+	void autovacuumMustBeOnForEachTableOfTheStore(String option) {
+		this.shop.set("workhorse.schema.name=jobs").check();
+		this.shop.administer("""
+				create table public.job_run () with (autovacuum_enabled = off);
+				alter table jobs.job set (autovacuum_enabled = on);
+				alter table jobs.job_run set (%s)""".formatted(option));
+		Answer answer = this.shop.check();
+		assertThat(answer.entry("autovacuum").found())
+			.isEqualTo("Autovacuum is off for jobs.job_run, so it keeps growing.");
+		this.shop.meet(answer, "autovacuum");
 	}
 
 	@Test

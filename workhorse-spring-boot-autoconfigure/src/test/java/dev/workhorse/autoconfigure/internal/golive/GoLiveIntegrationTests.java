@@ -12,6 +12,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -70,17 +72,26 @@ class GoLiveIntegrationTests {
 	}
 
 	@Test
-	void acceptedCheckIsNotOpenAndAMisspeltOneStaysOpen() {
+	void acceptedCheckIsNotOpen() {
 		this.application.withConfiguration(AutoConfigurations.of(EndpointAutoConfiguration.class))
 			.withPropertyValues("management.endpoints.web.exposure.include=workhorse",
-					"workhorse.go-live.accept=primary, retention,metrcs")
+					"workhorse.go-live.accept=primary, statement-timeout")
 			.run((context) -> {
 				Answer answer = Answer.of(context);
 				assertThat(answer.status("primary")).isEqualTo("accepted");
-				assertThat(answer.status("retention")).isEqualTo("met");
+				assertThat(answer.status("statement-timeout")).isEqualTo("met");
 				assertThat(answer.open()).contains("metrics").hasSize((int) answer.report().open());
-				assertThat(answer.names()).as("without a web server").doesNotContain("login");
 			});
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "metrcs", "login" })
+	void unknownNameFailsTheStart(String name) {
+		this.application.withPropertyValues("workhorse.go-live.accept=primary," + name)
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContainingAll("There is no go-live check '" + name + "'", "workhorse.go-live.accept",
+						"metrics"));
 	}
 
 }

@@ -160,8 +160,8 @@ class GoLiveSetupsIntegrationTests {
 			assertThat(Answer.of(context).unknown()).containsExactly("connections");
 			assertThat(output).doesNotContain("pg_roles");
 			this.shop.administer("grant select on pg_roles to public; revoke select on pg_settings from public");
-			assertThat(Answer.of(context).unknown()).containsExactly("connections", "keepalives", "durability",
-					"autovacuum", "statement-timeout");
+			assertThat(Answer.of(context).unknown()).containsExactly("connections", "durability", "autovacuum",
+					"statement-timeout");
 		});
 	}
 
@@ -215,9 +215,9 @@ class GoLiveSetupsIntegrationTests {
 	}
 
 	private static void assertThatOnlyTheApplicationIsKnown(Answer answer) {
-		assertThat(answer.unknown()).containsExactly("connections", "retention", "socket-timeout", "login-timeout",
-				"primary", "keepalives", "durability", "autovacuum", "statement-timeout");
-		assertThat(answer.open()).contains("login", "metrics");
+		assertThat(answer.unknown()).containsExactly("connections", "socket-timeout", "login-timeout", "primary",
+				"durability", "autovacuum", "statement-timeout");
+		assertThat(answer.open()).contains("metrics");
 		assertThat(answer.entry("durability").found())
 			.isEqualTo("This node could not get a connection to the database.");
 	}
@@ -244,9 +244,8 @@ class GoLiveSetupsIntegrationTests {
 			this.shop.connectTo(pooler.jdbcUrl())
 				.set("spring.datasource.username=" + this.shop.name, "spring.datasource.password=" + Shop.PASSWORD);
 			Answer answer = this.shop.meet(this.shop.check(), "socket-timeout");
-			assertThat(answer.unknown()).containsExactly("connections", "primary", "keepalives");
-			assertThat(answer.entry("keepalives").fix()).contains("tcp_keepidle");
-			this.shop.set("workhorse.go-live.accept=connections,primary,keepalives");
+			assertThat(answer.unknown()).containsExactly("connections", "primary");
+			this.shop.set("workhorse.go-live.accept=connections,primary");
 			assertThat(this.shop.check().unknown()).isEmpty();
 		}
 	}
@@ -270,14 +269,14 @@ class GoLiveSetupsIntegrationTests {
 			assertThat(String.join("\n", node.lines()))
 				.contains("metrics: open", "primary: open", "login-timeout: met",
 						"pool: unknown: The DataSource tells no")
-				.doesNotContain("could not", "login:", "probes:", "open-in-view:");
+				.doesNotContain("could not", "probes:", "open-in-view:");
 		}
 	}
 
 	@Test
 	void nodeWithoutAWorkerHasNoChecksOfHandlers() {
 		Answer answer = this.shop.set("workhorse.worker.enabled=false").check();
-		assertThat(answer.names()).doesNotContain("execution-timeout", "pool");
+		assertThat(answer.names()).doesNotContain("pool");
 		assertThat(answer.entry("connections").found()).contains("11 each");
 	}
 
