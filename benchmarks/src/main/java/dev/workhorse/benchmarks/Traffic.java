@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Traffic(int rate, int payloadBytes, @Nullable Duration ttl, Duration retention) {
 
-	static final Traffic DEFAULT = new Traffic(50, Payload.SMALL_BYTES, Duration.ofDays(1),
-			RetentionSettings.DEFAULTS.succeeded());
+	static final Traffic DEFAULT = new Traffic(50, Payload.SMALL_BYTES, Duration.ofDays(1), Duration.ofDays(1));
 
 	Traffic withoutKeys() {
 		return new Traffic(this.rate, this.payloadBytes, null, this.retention);

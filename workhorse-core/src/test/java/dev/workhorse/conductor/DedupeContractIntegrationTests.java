@@ -252,16 +252,23 @@ class DedupeContractIntegrationTests {
 
 	@Test
 	void zeroRetentionFreesTheKeyAtOnce() {
-		Conductor keepsNothing = database.builder()
-			.retention(Duration.ZERO, Duration.ZERO, Duration.ZERO)
-			.build()
-			.conductor();
-		for (StoredState state : List.of(StoredState.SUCCEEDED, StoredState.FAILED, StoredState.CANCELLED)) {
-			InvokeResult first = keepsNothing.invokeWithResult("task", "1", InvokeOptions.dedupeKey(this.key + state));
-			state.bringAbout(database.jdbc(), Objects.requireNonNull(first.jobId()));
-			InvokeResult second = keepsNothing.invokeWithResult("task", "2", InvokeOptions.dedupeKey(this.key + state));
-			assertThat(second.outcome()).isEqualTo(InvokeOutcome.CREATED);
-			assertThat(second.jobId()).isNotEqualTo(first.jobId());
+		Conductor keepsNothing = database.conductor();
+		new Maintenance(database.dataSource(), "workhorse",
+				new RetentionSettings(Duration.ZERO, Duration.ZERO, Duration.ZERO, null, Duration.ofMinutes(1)))
+			.run();
+		try {
+			for (StoredState state : List.of(StoredState.SUCCEEDED, StoredState.FAILED, StoredState.CANCELLED)) {
+				InvokeResult first = keepsNothing.invokeWithResult("task", "1",
+						InvokeOptions.dedupeKey(this.key + state));
+				state.bringAbout(database.jdbc(), Objects.requireNonNull(first.jobId()));
+				InvokeResult second = keepsNothing.invokeWithResult("task", "2",
+						InvokeOptions.dedupeKey(this.key + state));
+				assertThat(second.outcome()).isEqualTo(InvokeOutcome.CREATED);
+				assertThat(second.jobId()).isNotEqualTo(first.jobId());
+			}
+		}
+		finally {
+			database.jdbc().update("delete from workhorse.declaration");
 		}
 	}
 
@@ -286,7 +293,7 @@ class DedupeContractIntegrationTests {
 		UUID old = created("1", InvokeOptions.dedupeKey(this.key));
 		StoredState.RUNNING.bringAbout(database.jdbc(), old);
 		UUID current = invoke("2", InvokeOptions.dedupeKey(this.key)).jobId();
-		database.clock().freezeAt(START.plus(RetentionSettings.DEFAULTS.failed()).plusSeconds(1));
+		database.clock().freezeAt(START.plus(Duration.ofDays(14)).plusSeconds(1));
 		new Maintenance(database.dataSource(), "workhorse", RetentionSettings.DEFAULTS).run();
 		Jobs jobs = database.jobs();
 		assertThat(List.of(finished, slotted, old)).allMatch((job) -> jobs.find(job).isEmpty());

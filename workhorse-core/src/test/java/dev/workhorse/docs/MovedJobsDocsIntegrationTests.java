@@ -153,12 +153,15 @@ class MovedJobsDocsIntegrationTests {
 	}
 
 	@Test
-	void onlyALiveWorkerKeepsAJobInItsOrderedQueue() {
+	void jobStaysInItsOrderedQueueUntilTheOrderIsDeleted() {
 		Loops.of(this.node).heartbeat();
 		UUID id = enqueue("password.send", EnqueueOptions.defaults().queue("accounts").concurrencyKey("acme"));
 		assertThat(this.jobs.move(id, "bulk", this.audit)).isEqualTo(MoveOutcome.ORDERED);
 		// the node sends no further heartbeat
 		this.database.clock().advance(Duration.ofHours(1));
+		assertThat(this.jobs.move(id, "bulk", this.audit)).isEqualTo(MoveOutcome.ORDERED);
+		this.database.jdbc()
+			.update("delete from workhorse.declaration where kind = 'ordered-queue' and name = 'accounts'");
 		assertThat(this.jobs.move(id, "bulk", this.audit)).isEqualTo(MoveOutcome.MOVED);
 	}
 

@@ -65,7 +65,7 @@ abstract class AbstractGrowthTests {
 		sql("""
 				truncate workhorse.job, workhorse.job_run, workhorse.job_outcome, workhorse.job_event, workhorse.event,
 				  workhorse.checkpoint, workhorse.job_wait, workhorse.follow_up, workhorse.start_log,
-				  workhorse.shared_look, workhorse.awaited_event cascade""");
+				  workhorse.shared_look, workhorse.awaited_event, workhorse.declaration cascade""");
 	}
 
 	@AfterAll

@@ -94,8 +94,10 @@ class RetentionGrowthIntegrationTests extends AbstractGrowthTests {
 	@Test
 	void positionsGoOnceNoNodeStoresThem() {
 		seedKeptJobs(3_500);
-		sql("update workhorse.shared_look set begun_at = begun_at - interval '1 hour'");
 		maintainAfterRestart(Duration.ofDays(4));
+		maintain();
+		sql("update workhorse.shared_look set begun_at = begun_at - interval '1 hour'");
+		maintain();
 		assertThat(count("shared_look")).isZero();
 		sql("update workhorse.job set key_hash = null where payload = '3400'");
 		assertThat(maintainAfterRestart()).isOne();
@@ -183,11 +185,13 @@ class RetentionGrowthIntegrationTests extends AbstractGrowthTests {
 	}
 
 	private long maintainAfterRestart() {
-		return maintainAfterRestart(RetentionSettings.DEFAULTS.succeeded());
+		return maintainAfterRestart(Duration.ofDays(1));
 	}
 
 	private long maintainAfterRestart(Duration retention) {
 		Duration day = Duration.ofDays(1);
+		// Lets a shorter time apply at once.
+		sql("delete from workhorse.declaration");
 		return new Maintenance(this.counter.dataSource(), "workhorse",
 				new RetentionSettings(retention, day, day, day, day))
 			.run()

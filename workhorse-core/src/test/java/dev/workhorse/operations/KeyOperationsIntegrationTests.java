@@ -258,6 +258,7 @@ class KeyOperationsIntegrationTests {
 		eager.run();
 		assertThat(this.jobs.find(pinned)).isEmpty();
 		assertThat(request().outcome()).isEqualTo(EnqueueOutcome.ACCEPTED);
+		database.jdbc().update("delete from workhorse.declaration");
 	}
 
 	@Test
@@ -272,6 +273,9 @@ class KeyOperationsIntegrationTests {
 		assertThat(this.jobs.find(jobs.get(JobState.FAILED))).isPresent();
 		database.clock().advance(Duration.ofDays(13));
 		maintenance().run();
+		assertThat(this.jobs.dismiss(jobs.get(JobState.FAILED), new Audit("ada", "known"))).isTrue();
+		database.clock().advance(Duration.ofDays(14).plusSeconds(1));
+		maintenance().run();
 		assertThat(this.jobs.find(jobs.get(JobState.FAILED))).isEmpty();
 	}
 
@@ -282,7 +286,7 @@ class KeyOperationsIntegrationTests {
 		StoredState.RUNNING.bringAbout(database.jdbc(), old);
 		conductor.invoke("type", 2, InvokeOptions.dedupeKey(this.key));
 		assertThat(this.jobs.find(old).orElseThrow().state()).isEqualTo(JobState.FAILED);
-		database.clock().advance(RetentionSettings.DEFAULTS.succeeded().plusSeconds(1));
+		database.clock().advance(Duration.ofDays(1).plusSeconds(1));
 		maintenance().run();
 		assertThat(this.jobs.find(old)).isEmpty();
 	}

@@ -165,6 +165,7 @@ class RecurringJobsIntegrationTests {
 		assertThat(find("yearly").lastJob().id()).isEqualTo(again);
 		this.dispatchers.end(again, "succeeded");
 		assertThat(find("yearly").unsuccessfulSince()).isNull();
+		clock.advance(Duration.ofDays(15));
 		maintenance.run();
 		assertThat(database.builder().build().jobs().find(job)).isEmpty();
 	}

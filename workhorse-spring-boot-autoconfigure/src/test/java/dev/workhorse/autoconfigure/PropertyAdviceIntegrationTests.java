@@ -42,12 +42,14 @@ class PropertyAdviceIntegrationTests {
 	}
 
 	@Test
-	void nodeWithoutAWorkerNamesItsRetentionUnlessThatIsSet(CapturedOutput output) {
+	void nodeWithoutAWorkerSpeaksOfRetentionOnlyIfItsOwnIsOverruled(CapturedOutput output) {
 		ApplicationContextRunner web = this.application.withPropertyValues("workhorse.worker.enabled=false");
-		web.withPropertyValues("workhorse.retention.failed=14d")
-			.run((context) -> assertThat(output).doesNotContain("shortest time"));
-		web.run((context) -> assertThat(output).contains("after 24 hours", "after 14 days",
-				"set workhorse.retention.*"));
+		this.application.withPropertyValues("workhorse.retention.succeeded=90d", "spring.application.name=shop")
+			.run((worker) -> {
+				web.run((context) -> assertThat(output).doesNotContain("retention"));
+				web.withPropertyValues("workhorse.retention.succeeded=7d")
+					.run((context) -> assertThat(output).contains("'succeeded=90d of shop [] workers' applies"));
+			});
 	}
 
 }

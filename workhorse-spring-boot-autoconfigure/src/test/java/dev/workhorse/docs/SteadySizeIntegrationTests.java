@@ -178,9 +178,12 @@ class SteadySizeIntegrationTests {
 
 	private void cleanUp() {
 		this.clock.advance(Duration.ofDays(15));
+		// Nobody dismisses the dead letters here, so they need a time.
 		// A job can keep its relatives until the next clean-up.
 		for (int run = 0; run < 3; run++) {
-			new Maintenance(this.database.dataSource(), "workhorse", RetentionSettings.DEFAULTS).run();
+			new Maintenance(this.database.dataSource(), "workhorse",
+					new RetentionSettings(null, Duration.ofDays(14), null, null, Duration.ofMinutes(1)))
+				.run();
 		}
 		this.jdbc.execute("vacuum " + String.join(", ", this.tables));
 		assertThatNoException().isThrownBy(new IndexRebuild(this.database.dataSource(), "", "")::rebuild);

@@ -25,17 +25,14 @@ final class DueCleanUps {
 	/**
 	 * Return the kinds of data, such as events or succeeded jobs, that may have a row
 	 * whose retention is over.
-	 * @param retentions the retention of each kind, by the kind's name in the statement
+	 * @param retentions the fixed retentions, by the kind's name in the statement
 	 */
 	static Set<String> findDueKinds(SchemaJdbc jdbc, Map<String, Duration> retentions) {
 		return Set
 			.copyOf(jdbc.query(FIND_DUE_KINDS, retentionsParameter(retentions), (row, index) -> row.getString("kind")));
 	}
 
-	/**
-	 * Convert retentions to the JSON parameter {@code retentions_ms}.
-	 */
-	static MapSqlParameterSource retentionsParameter(Map<String, Duration> retentions) {
+	private static MapSqlParameterSource retentionsParameter(Map<String, Duration> retentions) {
 		ObjectNode millis = JsonNodeFactory.instance.objectNode();
 		retentions.forEach((kind, retention) -> millis.put(kind, retention.toMillis()));
 		return new MapSqlParameterSource("retentions_ms", millis.toString());

@@ -1,7 +1,6 @@
 package dev.workhorse.internal.maintenance;
 
 import java.sql.Types;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -33,11 +32,10 @@ final class OldEvents {
 
 	private final CleanUpScan scan;
 
-	OldEvents(SchemaJdbc jdbc, Duration retention) {
+	OldEvents(SchemaJdbc jdbc) {
 		this.jdbc = jdbc;
 		this.oldestJobs = new OldestJobs(jdbc);
-		this.scan = new CleanUpScan(jdbc, "events after " + retention, FIND_OLD_EVENTS,
-				Map.of("retention_ms", retention.toMillis()), this::remove);
+		this.scan = new CleanUpScan(jdbc, "events", FIND_OLD_EVENTS, Map.of(), this::remove);
 	}
 
 	List<ResumableScan> scans() {

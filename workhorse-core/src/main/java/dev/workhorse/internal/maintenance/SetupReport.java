@@ -27,21 +27,20 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Stores this node's retention settings and set-up warnings, so that the operators' web
- * page on any node can show them. No job depends on this report, so a failure to store it
- * is only logged.
+ * Stores this node's set-up warnings, so that the operators' web page on any node can
+ * show them. No job depends on this report, so a failure to store it is only logged.
  */
 public final class SetupReport {
 
 	private static final Logger logger = LoggerFactory.getLogger(SetupReport.class);
 
-	/** Stores this node's retention settings and configuration warnings. */
+	/** Stores this node's configuration warnings. */
 	private static final SqlStatement REPORT_SETUP = SqlStatement.load(SetupReport.class, "report-setup.sql");
 
-	/** Deletes this node's stored retention settings and configuration warnings. */
+	/** Deletes this node's stored configuration warnings. */
 	private static final SqlStatement WITHDRAW_SETUP = SqlStatement.load(SetupReport.class, "withdraw-setup.sql");
 
-	/** Lists the retention settings and configuration warnings of running nodes. */
+	/** Lists the configuration warnings of running nodes. */
 	private static final SqlStatement FIND_SETUPS = SqlStatement.load(SetupReport.class, "find-setups.sql");
 
 	/** How often an unchanged report is stored again. */
@@ -87,12 +86,7 @@ public final class SetupReport {
 	}
 
 	private MapSqlParameterSource values(List<Entry> warnings) {
-		RetentionSettings retention = this.node.retention();
 		return new MapSqlParameterSource("id", this.id).addValue("valid_ms", this.reportTimeToLive.toMillis())
-			.addValue("succeeded_ms", retention.succeeded().toMillis())
-			.addValue("failed_ms", retention.failed().toMillis())
-			.addValue("cancelled_ms", retention.cancelled().toMillis())
-			.addValue("events_ms", retention.events().toMillis())
 			.addValue("runs_jobs", this.node.runsJobs())
 			.addValue("name", DisplayText.of(this.node.name()), Types.VARCHAR)
 			.addValue("warning_names", DisplayText.array(warnings.stream().map(Entry::name).toList()))
@@ -152,9 +146,8 @@ public final class SetupReport {
 	 *
 	 * @param name the name of the node
 	 * @param runsJobs whether the node's worker is enabled
-	 * @param retention the node's retention settings
 	 */
-	public record Node(String name, boolean runsJobs, RetentionSettings retention) {
+	public record Node(String name, boolean runsJobs) {
 
 	}
 

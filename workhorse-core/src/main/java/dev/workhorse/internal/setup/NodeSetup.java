@@ -12,7 +12,7 @@ import java.util.UUID;
  * @param name the name of the node
  * @param runsJobs whether its worker is enabled
  * @param reportedAt when it last reported
- * @param retentionMs how long the node keeps finished jobs and dispatched events
+ * @param retentionMs the store's retentions, as the node last saw them
  * @param warnings its warnings since it started
  */
 public record NodeSetup(UUID id, String name, boolean runsJobs, Instant reportedAt, Retention retentionMs,
@@ -22,7 +22,7 @@ public record NodeSetup(UUID id, String name, boolean runsJobs, Instant reported
 	 * Retention times in milliseconds.
 	 *
 	 * @param succeeded of succeeded jobs
-	 * @param failed of dead letters
+	 * @param failed of dead letters; unless a node has set it, from when they are closed
 	 * @param cancelled of cancelled jobs
 	 * @param events of dispatched events
 	 */

@@ -1,6 +1,5 @@
 package dev.workhorse.internal.storeddata;
 
-import java.time.Duration;
 import java.util.List;
 
 import dev.workhorse.EnqueueKey;
@@ -24,12 +23,9 @@ public final class EarlierReleaseEventKeys {
 
 	private final KeyHasher hasher;
 
-	private final Duration retention;
-
-	public EarlierReleaseEventKeys(CallerTransaction transaction, KeyHasher hasher, Duration retention) {
+	public EarlierReleaseEventKeys(CallerTransaction transaction, KeyHasher hasher) {
 		this.transaction = transaction;
 		this.hasher = hasher;
-		this.retention = retention;
 	}
 
 	/**
@@ -56,8 +52,7 @@ public final class EarlierReleaseEventKeys {
 
 	private List<Boolean> findWhetherOwnersAreEarlier(EnqueueKey key) {
 		MapSqlParameterSource values = new MapSqlParameterSource("key_hash",
-				this.hasher.digest(KeySpace.EVENT, key).bytes())
-			.addValue("retention_ms", this.retention.toMillis());
+				this.hasher.digest(KeySpace.EVENT, key).bytes());
 		return this.transaction.query(FIND_EVENT_HOLDER, values, (row, index) -> row.getBoolean("older"));
 	}
 

@@ -10,4 +10,4 @@ set key_hash = null, key_preview = null, key_length = null, secret_tag = null, c
 from bound
 where event.id = :held
   and num_nulls(event.key_hash) = 0
-  and event.dispatched_at <= (select workhorse.clock()) - make_interval(secs => :retention_ms / 1000.0)
+  and event.dispatched_at <= (select workhorse.clock() - retention.events from workhorse.retentions(true) as retention)

@@ -15,11 +15,15 @@
 with moment as materialized (
   select workhorse.clock() as at
 ),
+retention as materialized (
+  select * from workhorse.retentions(true)
+),
 expired as materialized (
   select given.id, outcome.state
   from unnest(cast(:ids as uuid[])) as given (id)
   cross join lateral (select * from workhorse.job_outcome where job_outcome.job_id = given.id limit 1) as outcome
   cross join moment
+  cross join retention
   where
     \ir retention-is-over.part.sql
 ),
@@ -67,7 +71,7 @@ old as materialized (
   from locked
   where locked.id in (
     select unnest(workhorse.pass_on_origins(workhorse.bridge_successors(array(
-      select id from locked except select workhorse.kept_for_waiters(array(select id from locked))
+      select id from locked except select workhorse.needed_by_waiters(array(select id from locked))
     ))))
   )
 ),

@@ -5,4 +5,4 @@
 select secret_tag is null as older
 from workhorse.event
 where key_hash = :key_hash
-  and coalesce(dispatched_at > workhorse.clock() - make_interval(secs => :retention_ms / 1000.0), true)
+  and coalesce(dispatched_at > workhorse.clock() - (select events from workhorse.retentions(true)), true)

@@ -1,5 +1,6 @@
 package dev.workhorse.internal.accept;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
@@ -10,7 +11,6 @@ import dev.workhorse.Throttle;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.conductor.InvokeOutcome;
 import dev.workhorse.conductor.InvokeRequest;
-import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.operations.JobState;
@@ -181,7 +181,7 @@ class TakenKeyDecisionsIntegrationTests extends AbstractStoreTests {
 	void deadLetterRetainsItsKeyAsLongAsFailedJobsAreKept() {
 		UUID letter = invoke("call", InvokeOptions.dedupeKey("k"));
 		runDue();
-		database.clock().advance(RetentionSettings.DEFAULTS.failed().minusSeconds(1));
+		database.clock().advance(Duration.ofDays(14).minusSeconds(1));
 		assertThat(invoke("call", InvokeOptions.dedupeKey("k"))).isEqualTo(letter);
 	}
 

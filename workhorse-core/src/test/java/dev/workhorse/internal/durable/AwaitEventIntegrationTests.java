@@ -48,8 +48,8 @@ class AwaitEventIntegrationTests {
 		.retryPolicy(RetryPolicy.fixed(Duration.ofMillis(10)));
 
 	private final PostgresEvents events = new PostgresEvents(new CallerTransaction(database.dataSource(), "workhorse"),
-			EnqueueSettings.DEFAULTS, Duration.ofDays(1), new Jackson2PayloadCodec(), new KeyHasher(() -> new byte[32]),
-			new WakeUps(), new Listeners(List.of()), new WorkhorseInterceptor() {
+			EnqueueSettings.DEFAULTS, new Jackson2PayloadCodec(), new KeyHasher(() -> new byte[32]), new WakeUps(),
+			new Listeners(List.of()), new WorkhorseInterceptor() {
 			});
 
 	@AutoClose

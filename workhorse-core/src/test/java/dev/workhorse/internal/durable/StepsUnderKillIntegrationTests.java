@@ -1,6 +1,5 @@
 package dev.workhorse.internal.durable;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -70,8 +69,8 @@ class StepsUnderKillIntegrationTests {
 
 	private static void emit() {
 		new PostgresEvents(new CallerTransaction(database.dataSource(), "workhorse"), EnqueueSettings.DEFAULTS,
-				Duration.ofDays(1), new Jackson2PayloadCodec(), new KeyHasher(() -> new byte[32]), new WakeUps(),
-				new Listeners(List.of()), new WorkhorseInterceptor() {
+				new Jackson2PayloadCodec(), new KeyHasher(() -> new byte[32]), new WakeUps(), new Listeners(List.of()),
+				new WorkhorseInterceptor() {
 				})
 			.emit("go", Map.of("said", "yes"), EmitOptions.defaults());
 	}

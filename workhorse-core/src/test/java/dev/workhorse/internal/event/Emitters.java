@@ -46,9 +46,9 @@ final class Emitters implements AutoCloseable {
 		EnqueueSettings defaults = EnqueueSettings.DEFAULTS;
 		EnqueueSettings settings = new EnqueueSettings(defaults.idempotencyTtl(), defaults.maxAttempts(),
 				defaults.retryPolicy(), keyWait, defaults.maxPayloadBytes());
-		return new PostgresEvents(new CallerTransaction(dataSource, "workhorse"), settings, Duration.ofDays(1),
-				new Jackson2PayloadCodec(), new KeyHasher(() -> new byte[32]), new WakeUps(),
-				new Listeners(List.of(listener)), new WorkhorseInterceptor() {
+		return new PostgresEvents(new CallerTransaction(dataSource, "workhorse"), settings, new Jackson2PayloadCodec(),
+				new KeyHasher(() -> new byte[32]), new WakeUps(), new Listeners(List.of(listener)),
+				new WorkhorseInterceptor() {
 				});
 	}
 

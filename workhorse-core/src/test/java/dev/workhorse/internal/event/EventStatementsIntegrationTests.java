@@ -94,13 +94,13 @@ class EventStatementsIntegrationTests extends AbstractStatementTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ ", true", "-59, true", "-60, false" })
+	@CsvSource({ ", true", "-86399, true", "-86400, false" })
 	void keyIsReservedUntilItsEventHasBeenDispatchedForTheRetention(Integer dispatchedAt, boolean live) {
 		Object held = emit().run().value("emitted_id");
 		execute("update workhorse.event set dispatched_at = ?", (dispatchedAt != null) ? at(dispatchedAt) : null);
-		execute("update workhorse.event set dispatched_at = ? where id = ?", at(-99), event("{}", NOW));
+		execute("update workhorse.event set dispatched_at = ? where id = ?", at(-99_999), event("{}", NOW));
 		assertThat(emit().run().row()).containsExactly(null, held, live, null);
-		statement("event/forget-event").with("held", held).with("retention_ms", 60_000).run();
+		statement("event/forget-event").with("held", held).run();
 		assertThat(select("select key_hash is not null from workhorse.event where id = ?", held).value())
 			.isEqualTo(live);
 	}
@@ -109,9 +109,9 @@ class EventStatementsIntegrationTests extends AbstractStatementTests {
 	@CsvSource({ "acme, false", "globex, true", "," })
 	void hashOfTheConcurrencyKeyIsComparedUntilTheKeyIsForgotten(String repeat, Boolean forOther) {
 		Object held = emit().with("concurrency_key_hash", "acme").run().value("emitted_id");
-		execute("update workhorse.event set dispatched_at = ?", at(-99));
+		execute("update workhorse.event set dispatched_at = ?", at(-99_999));
 		assertThat(emit().with("concurrency_key_hash", repeat).run().value("held_for_other")).isEqualTo(forOther);
-		statement("event/forget-event").with("held", held).with("retention_ms", 60_000).run();
+		statement("event/forget-event").with("held", held).run();
 		assertThat(select("select concurrency_key_hash is null from workhorse.event").value()).isEqualTo(true);
 	}
 
@@ -124,9 +124,8 @@ class EventStatementsIntegrationTests extends AbstractStatementTests {
 	@CsvSource({ "emit-event, 7s, 7s", "emit-event, , 9s", "forget-event, 7s, 7s", "forget-event, , 9s" })
 	void waitForAKeyIsBoundedOnlyIfAsked(String statement, String maxWait, String lockTimeout) {
 		Object held = emit().with("key_hash", "o".repeat(32)).run().value("emitted_id");
-		execute("update workhorse.event set dispatched_at = ?", at(-99));
-		Call call = (statement.equals("emit-event")) ? emit()
-				: statement("event/forget-event").with("held", held).with("retention_ms", 60_000);
+		execute("update workhorse.event set dispatched_at = ?", at(-99_999));
+		Call call = (statement.equals("emit-event")) ? emit() : statement("event/forget-event").with("held", held);
 		assertThat(inTransaction(() -> {
 			execute("set local lock_timeout = '9s'");
 			call.with("max_wait", maxWait).run();
@@ -140,8 +139,7 @@ class EventStatementsIntegrationTests extends AbstractStatementTests {
 			.with("payload", "{}")
 			.with("key_hash", "k".repeat(32))
 			.with("key_preview", "k")
-			.with("key_length", 1)
-			.with("retention_ms", 60_000);
+			.with("key_length", 1);
 	}
 
 	private UUID event(String payload, Instant emittedAt) {

@@ -241,7 +241,9 @@ class FailureRecoveryIntegrationTests extends AbstractFailureTests {
 	}
 
 	private static void cleanUp() {
-		new Maintenance(database.dataSource(), "workhorse", RetentionSettings.DEFAULTS).run();
+		new Maintenance(database.dataSource(), "workhorse",
+				new RetentionSettings(null, Duration.ofDays(14), null, null, Duration.ofMinutes(1)))
+			.run();
 	}
 
 }

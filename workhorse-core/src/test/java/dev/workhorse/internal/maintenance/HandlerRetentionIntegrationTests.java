@@ -65,10 +65,10 @@ class HandlerRetentionIntegrationTests {
 		assertThat(present(failed)).isEqualTo(List.of(false, true, true));
 		remove(Duration.ofDays(14));
 		assertThat(present(succeeded)).isEqualTo(List.of(false, true, false));
-		assertThat(present(failed)).isEqualTo(List.of(false, true, false));
+		assertThat(present(failed)).isEqualTo(List.of(false, true, true));
 		remove(Duration.ofDays(16));
 		assertThat(present(succeeded)).containsOnly(false);
-		assertThat(present(failed)).containsOnly(false);
+		assertThat(present(failed)).isEqualTo(List.of(false, false, true));
 	}
 
 	@Test

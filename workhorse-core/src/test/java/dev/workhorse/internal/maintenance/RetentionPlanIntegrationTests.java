@@ -64,6 +64,8 @@ class RetentionPlanIntegrationTests {
 				Statement statement = connection.createStatement()) {
 			statement.execute(WORKER_SESSION);
 			statement.execute(before);
+			// The first call of a function reads the catalog.
+			statement.execute("select workhorse.retentions(true)");
 			assertThat(buffers(connection, "find-old-outcomes.sql") + buffers(connection, "find-expired-outcomes.sql"))
 				.isLessThan(60);
 		}
@@ -73,8 +75,7 @@ class RetentionPlanIntegrationTests {
 		SqlStatement sql = SqlStatement.load(Maintenance.class, file);
 		MapSqlParameterSource values = new MapSqlParameterSource("max_rows", 1_000).addValue("state", "succeeded")
 			.addValue("after_at", "-infinity")
-			.addValue("after_id", new UUID(0, 0))
-			.addValue("retention_ms", 86_400_000L);
+			.addValue("after_id", new UUID(0, 0));
 		JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
 		String plan = String.join("\n", jdbc.query("explain (analyze, buffers, costs off, timing off) " + sql.text(),
 				sql.bind(values), (row, number) -> row.getString(1)));

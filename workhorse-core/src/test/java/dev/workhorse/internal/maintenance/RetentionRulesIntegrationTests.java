@@ -115,9 +115,7 @@ class RetentionRulesIntegrationTests extends AbstractStoreTests {
 		invoke("work", InvokeOptions.dedupeKey("e"));
 		enqueueAndRun("work");
 		advanceAndRun(HOUR);
-		database.clock().advance(MONTH);
-		assertThat(new Maintenance(database.dataSource(), "workhorse", RetentionSettings.DEFAULTS).run())
-			.isEqualTo(new Maintenance.Removed(3, 6));
+		assertThat(cleanUpWithDeadLettersAfter(MONTH)).isEqualTo(new Maintenance.Removed(3, 6));
 	}
 
 	@Test
@@ -139,11 +137,11 @@ class RetentionRulesIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void purgeNoteStaysAsLongAsADeadLetterAndOtherHistoryStaysWithItsJob() {
+	void purgeNoteStaysFor14DaysAndOtherHistoryStaysWithItsJob() {
 		UUID purged = enqueue("work", LATER);
 		UUID live = enqueueAndRun("busy");
 		apply(BulkAction.purge(), purged);
-		cleanUpAfter(RetentionSettings.DEFAULTS.failed());
+		cleanUpAfter(Duration.ofDays(14));
 		assertThat(this.jobs.timeline(purged)).hasSize(1);
 		cleanUpAfter(Duration.ofSeconds(1));
 		assertThat(this.jobs.timeline(purged)).isEmpty();

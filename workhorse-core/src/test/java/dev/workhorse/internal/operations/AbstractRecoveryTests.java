@@ -60,7 +60,7 @@ public abstract class AbstractRecoveryTests {
 		finally {
 			List.of("job", "job_run", "job_outcome", "job_event", "checkpoint", "job_wait", "follow_up", "event",
 					"recurring_job", "job_waiter", "job_link", "link_notice", "failure_handler", "job_failure",
-					"job_origin", "awaited_event")
+					"job_origin", "awaited_event", "declaration")
 				.forEach((table) -> this.store.jdbc().update("delete from workhorse." + table));
 		}
 	}

@@ -18,7 +18,9 @@ final class UpgradeRules {
 	private static final Pattern HARMLESS = Pattern.compile(
 			"create (table(?!.* references )|domain|type|view|function|or replace function|sequence) .*|comment on .*"
 					+ "|drop function (?!.* cascade).*|revoke execute on function .*"
-					+ "|select \\S+\\.copy_grants\\(.*");
+					+ "|select \\S+\\.copy_grants\\(.*"
+					// this table is new in the same upgrade
+					+ "|insert into \\S+\\.declaration .*");
 
 	/** The only block whose content is known. It amounts to a revocation. */
 	private static final Pattern WITHHOLDING = Pattern

@@ -8,7 +8,6 @@ import ch.qos.logback.classic.Logger;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.maintenance.Maintenance;
-import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.maintenance.SetupReport;
 import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.setup.SetupWarnings.Entry;
@@ -140,8 +139,8 @@ class SetupReportIntegrationTests {
 	}
 
 	private SetupReport report(String name, String schema) {
-		return new SetupReport(new SchemaJdbc(this.counter.dataSource(), schema),
-				new SetupReport.Node(name, true, RetentionSettings.DEFAULTS), this.warnings, MINUTE);
+		return new SetupReport(new SchemaJdbc(this.counter.dataSource(), schema), new SetupReport.Node(name, true),
+				this.warnings, MINUTE);
 	}
 
 }

@@ -35,23 +35,19 @@ class NodesPageIntegrationTests {
 				"workhorse.worker.connections=0");
 
 	@Test
-	void nodeWithoutAWorkerIsNamedWithItsWarningAndItsRetention() {
+	void nodeWithoutAWorkerIsNamedWithItsWarning() {
 		SetupWarnings warnings = new SetupWarnings();
 		warnings.report(SetupWarning.DROPPED_CONTEXT, "The baggage is too long");
-		this.webNode.withBean(SetupWarnings.class, () -> warnings)
-			.withPropertyValues("workhorse.retention.cancelled=25h")
-			.run((context) -> {
-				assertThat(page.open("nodes").awaitText("Nodes disagree about the retention of dead letters"))
-					.contains("workhorse.retention.failed", "14 d on web-1", "30 d on worker-1", "25 h on web-1")
-					.containsSubsequence("dropped-context on web-1", "The baggage is too long")
-					.doesNotContain("retention of succeeded jobs");
-				page.inspect("node-setups");
-			});
+		this.webNode.withBean(SetupWarnings.class, () -> warnings).run((context) -> {
+			assertThat(page.open("nodes").awaitText("dropped-context on web-1"))
+				.containsSubsequence("dropped-context on web-1", "The baggage is too long");
+			page.inspect("node-setups");
+		});
 	}
 
 	@Test
-	void nodesThatAgreeAreOnlyListed() {
-		this.webNode.withPropertyValues("workhorse.retention.failed=30d")
+	void nodesWithOtherRetentionsAreOnlyListed() {
+		this.webNode.withPropertyValues("workhorse.retention.failed=7d")
 			.run((context) -> assertThat(page.open("nodes").awaitText("web-1")).doesNotContain("disagree", "baggage",
 					"anonymous-access' is ignored"));
 	}

@@ -140,7 +140,8 @@ class RetryInPlaceIntegrationTests extends AbstractRecoveryTests {
 		UUID dead = enqueueAndRun("call");
 		enqueueAndRun("call");
 		database.clock().advance(Duration.ofDays(15));
-		Maintenance maintenance = new Maintenance(database.dataSource(), "workhorse", RetentionSettings.DEFAULTS);
+		Maintenance maintenance = new Maintenance(database.dataSource(), "workhorse",
+				new RetentionSettings(null, Duration.ofDays(14), null, null, Duration.ofMinutes(1)));
 		database.transaction().executeWithoutResult((status) -> {
 			this.jobs.retry(dead, "ticket", ADA);
 			assertThat(CompletableFuture.supplyAsync(maintenance::run).join().jobs()).isZero();

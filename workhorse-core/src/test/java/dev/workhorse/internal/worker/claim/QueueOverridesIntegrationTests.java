@@ -91,7 +91,8 @@ class QueueOverridesIntegrationTests {
 		this.nodes.start((builder) -> builder.workOn(this.queue, 4)
 			.ordered(this.queue)
 			.handler(HandlerDefinition.of("mail", String.class, (payload, job) -> null)));
-		Polling.await("the first heartbeat").until(() -> this.jobs.limits(this.queue).isOrdered());
+		Polling.await("the first heartbeat")
+			.until(() -> this.jobs.limits(this.queue).configured().concurrency() != null);
 		for (int total = 1; total <= 22; total++) {
 			this.jobs.overrideLimits(this.queue, QueueLimits.none().withTotalConcurrency(total), ADA);
 		}

@@ -1,4 +1,4 @@
-// The set-up of all running nodes: their warnings, and where they disagree about retention.
+// The set-up of all running nodes, with their warnings.
 
 import { html } from './preact.js';
 import { number } from './format.js';
@@ -10,29 +10,10 @@ import { Table, Time } from './parts.js';
  * @property {string} name
  * @property {boolean} runsJobs
  * @property {string} reportedAt
- * @property {Record<string, number>} retentionMs
  * @property {{name: string, text: string}[]} warnings
  */
 
-const RETENTIONS = [
-  { of: 'succeeded', what: 'succeeded jobs', property: 'workhorse.retention.succeeded' },
-  { of: 'failed', what: 'dead letters', property: 'workhorse.retention.failed' },
-  { of: 'cancelled', what: 'cancelled jobs', property: 'workhorse.retention.cancelled' },
-  { of: 'events', what: 'events', property: 'workhorse.events.dedupe-retention' },
-];
-
 const MAX_NAMES = 10;
-
-const UNITS = Object.entries({ d: 86_400_000, h: 3_600_000, min: 60_000, s: 1000 });
-
-/**
- * Does not round, because different times could then look the same.
- * @param {number} millis
- */
-function exactly(millis) {
-  const [unit, size] = UNITS.find(([, each]) => millis % each === 0) ?? ['ms', 1];
-  return `${number(millis / size)} ${unit}`;
-}
 
 /** @param {string[]} names */
 const someOf = (names) => names.slice(0, MAX_NAMES).join(', ')
@@ -59,21 +40,6 @@ function group(setups, valuesOf) {
   return [...groups.values()];
 }
 
-/** @param {Setup[]} setups */
-const disagreements = (setups) => RETENTIONS
-  .map((retention) => ({
-    ...retention,
-    times: group(setups, (setup) => [setup.retentionMs[retention.of]]).sort((a, b) => a.value - b.value),
-  }))
-  .filter(({ times }) => times.length > 1);
-
-/** @param {ReturnType<typeof disagreements>[number]} props */
-const Disagreement = ({ what, property, times }) => html`
-  <li><div>
-    <p><b>Nodes disagree about the retention of ${what}.</b> The shortest time wins, so set <code>${property}</code> alike on all of them.</p>
-    ${times.map(({ key, value, nodes }) => html`<p key=${key}>${exactly(value)} on ${someOf(nodes)}</p>`)}
-  </div></li>`;
-
 /** @param {{value: Setup['warnings'][number], nodes: string[]}} props */
 const Warning = ({ value: { name, text }, nodes }) => html`
   <li><div>
@@ -91,10 +57,7 @@ const columns = [
 
 /** @param {{setups: Setup[]}} props */
 export function Setups({ setups }) {
-  const findings = [
-    ...disagreements(setups).map((each) => html`<${Disagreement} key=${each.of} ...${each} />`),
-    ...group(setups, ({ warnings }) => warnings).map((each) => html`<${Warning} ...${each} />`),
-  ];
+  const findings = group(setups, ({ warnings }) => warnings).map((each) => html`<${Warning} ...${each} />`);
   return html`
     <h2>Set-up</h2>
     <${Table} label="Set-up" columns=${columns} rows=${setups.map((setup) => ({ key: setup.id, ...setup }))}

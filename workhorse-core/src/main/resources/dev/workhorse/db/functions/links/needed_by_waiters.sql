@@ -4,7 +4,7 @@
 -- job_outcome_pk.
 -- This is a stored function because its query takes a new snapshot, so it sees links that were committed before the
 -- caller got its locks.
-create function workhorse.kept_for_waiters(jobs uuid[]) returns setof uuid
+create function workhorse.needed_by_waiters(jobs uuid[]) returns setof uuid
 language plpgsql volatile strict
 set enable_seqscan = off
 set enable_bitmapscan = off
