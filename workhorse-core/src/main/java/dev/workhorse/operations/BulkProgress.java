@@ -98,11 +98,11 @@ public interface BulkProgress {
 	}
 
 	/**
-	 * Count the near matches of an erasure: jobs that may contain the search text, but
-	 * whose data is not erased because the match is uncertain. Examples are the jobs of
-	 * {@code customer:77-2} in a search for {@code customer:77}, and jobs with the
-	 * searched name inside Chinese text.
-	 * @return the count from {@link Jobs#erase} or from preparing an erasure, and
+	 * Count the jobs that an action which cannot be undone leaves out, because their text
+	 * is only similar to the searched one. Examples are the jobs of {@code customer:77-2}
+	 * in a search for {@code customer:77} and, for an erasure, jobs with the searched
+	 * name inside Chinese text.
+	 * @return the count from {@link Jobs#erase} or from preparing an action, and
 	 * otherwise 0
 	 */
 	default long lookalikes() {
@@ -110,12 +110,10 @@ public interface BulkProgress {
 	}
 
 	/**
-	 * Return the ids of the {@link #lookalikes()}: jobs that may contain the search text,
-	 * but whose data is not erased because the match is uncertain. Check these jobs, and
-	 * use {@link JobSearch#among} to erase those that do hold the data that you want to
-	 * remove.
-	 * @return the newest 100 ids from {@link Jobs#erase} or from preparing an erasure,
-	 * and otherwise none
+	 * Return the ids of the {@link #lookalikes()}. Check these jobs, and use
+	 * {@link JobSearch#among} to act on those that you did mean.
+	 * @return the newest 100 ids from {@link Jobs#erase} or from preparing an action, and
+	 * otherwise none
 	 */
 	default Excerpt<UUID> lookalikeJobs() {
 		return new Excerpt<>(List.of(), false);

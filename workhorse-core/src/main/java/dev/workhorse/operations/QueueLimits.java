@@ -12,10 +12,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QueueLimits {
 
-	private static final int MAX_CONCURRENCY = 10_000;
-
-	private static final int MAX_STARTS_PER_PERIOD = 1_000_000;
-
 	private @Nullable Integer concurrency;
 
 	private @Nullable Integer totalConcurrency;
@@ -44,7 +40,7 @@ public final class QueueLimits {
 	 */
 	public QueueLimits withConcurrency(int jobs) {
 		QueueLimits copy = orElse(this);
-		copy.concurrency = requireInRange("concurrency", jobs, MAX_CONCURRENCY);
+		copy.concurrency = requireInRange("concurrency", jobs, Bounds.MAX_CONCURRENCY);
 		return copy;
 	}
 
@@ -55,7 +51,7 @@ public final class QueueLimits {
 	 */
 	public QueueLimits withTotalConcurrency(int jobs) {
 		QueueLimits copy = orElse(this);
-		copy.totalConcurrency = requireInRange("totalConcurrency", jobs, MAX_CONCURRENCY);
+		copy.totalConcurrency = requireInRange("totalConcurrency", jobs, Bounds.MAX_CONCURRENCY);
 		return copy;
 	}
 
@@ -66,7 +62,7 @@ public final class QueueLimits {
 	 */
 	public QueueLimits withConcurrencyPerKey(int jobs) {
 		QueueLimits copy = orElse(this);
-		copy.concurrencyPerKey = requireInRange("concurrencyPerKey", jobs, MAX_CONCURRENCY);
+		copy.concurrencyPerKey = requireInRange("concurrencyPerKey", jobs, Bounds.MAX_CONCURRENCY);
 		return copy;
 	}
 
@@ -78,7 +74,7 @@ public final class QueueLimits {
 	 */
 	public QueueLimits withRate(int starts, Duration period) {
 		QueueLimits copy = orElse(this);
-		copy.rate = new Rate(requireInRange("rateLimit", starts, MAX_STARTS_PER_PERIOD),
+		copy.rate = new Rate(requireInRange("rateLimit", starts, Bounds.MAX_STARTS_PER_PERIOD),
 				Bounds.window("ratePeriod", period));
 		return copy;
 	}
@@ -91,7 +87,7 @@ public final class QueueLimits {
 	 */
 	public QueueLimits withRatePerKey(int starts, Duration period) {
 		QueueLimits copy = orElse(this);
-		copy.ratePerKey = new Rate(requireInRange("rateLimitPerKey", starts, MAX_STARTS_PER_PERIOD),
+		copy.ratePerKey = new Rate(requireInRange("rateLimitPerKey", starts, Bounds.MAX_STARTS_PER_PERIOD),
 				Bounds.window("ratePeriodPerKey", period));
 		return copy;
 	}

@@ -71,7 +71,8 @@ class OnCallPageIntegrationTests {
 		this.browser.awaitText("margaret in exports");
 		this.browser.screenshot("sample-overrides");
 		this.browser.click("Remove override…");
-		confirm("Remove");
+		this.browser.fill("Your name", "ada");
+		this.browser.click("Remove");
 		Polling.await("her plan").until(this.archive.running::get, (running) -> running == 4);
 	}
 

@@ -40,6 +40,12 @@ public final class Bounds {
 	/** Maximum number of attempts for a job. */
 	public static final int MAX_ATTEMPTS = 100;
 
+	/** Highest limit on concurrency that an operator or a plan can set. */
+	public static final int MAX_CONCURRENCY = 10_000;
+
+	/** Highest rate limit that an operator or a plan can set. */
+	public static final int MAX_STARTS_PER_PERIOD = 1_000_000;
+
 	/** Maximum number of requests in a batch. */
 	public static final int MAX_BATCH = 1_000;
 

@@ -41,9 +41,10 @@ final class ErrorMatcher {
 
 	private final BiPredicate<String, String> isErrorFieldSearchable;
 
-	ErrorMatcher(CallerTransaction transaction, String text, BiPredicate<String, String> isErrorFieldSearchable) {
+	ErrorMatcher(CallerTransaction transaction, String text, WordBounds bounds,
+			BiPredicate<String, String> isErrorFieldSearchable) {
 		this.transaction = transaction;
-		this.text = new SearchText(text, WordBounds.LOOSE);
+		this.text = new SearchText(text, bounds);
 		this.isErrorFieldSearchable = isErrorFieldSearchable;
 	}
 

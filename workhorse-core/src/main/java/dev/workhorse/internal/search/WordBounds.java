@@ -49,7 +49,7 @@ enum WordBounds {
 	},
 
 	/**
-	 * The strict rule that selects jobs for an erasure of personal data: the text
+	 * The strict rule that selects jobs for an action that cannot be undone: the text
 	 * {@code customer:7} is found in {@code for (customer:7).}, but not in
 	 * {@code customer:7.1} or {@code old-customer:7}.
 	 */

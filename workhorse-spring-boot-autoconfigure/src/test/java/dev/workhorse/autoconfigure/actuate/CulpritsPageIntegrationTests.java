@@ -266,7 +266,7 @@ class CulpritsPageIntegrationTests {
 		takeStep("Show pauses");
 		Polling.await("the pauses").until(() -> !this.browser.text().contains(" attention"));
 		this.browser.click("Resume…");
-		page.confirm("Resume");
+		page.confirmWithoutReason("Resume");
 		assertAllDone();
 	}
 
@@ -281,7 +281,7 @@ class CulpritsPageIntegrationTests {
 			.containsOnlyOnce("bob: maintenance")
 			.containsPattern("you resume it\\s+3");
 		this.browser.click("Resume…");
-		page.confirm("Resume");
+		page.confirmWithoutReason("Resume");
 		assertAllDone();
 	}
 
@@ -481,7 +481,7 @@ class CulpritsPageIntegrationTests {
 
 	private void resume() throws Exception {
 		page.open("overview").click("Resume…");
-		page.confirm("Resume");
+		page.confirmWithoutReason("Resume");
 	}
 
 	// The node learns of a new limit at its next poll. Without the remedy, 27 slow jobs

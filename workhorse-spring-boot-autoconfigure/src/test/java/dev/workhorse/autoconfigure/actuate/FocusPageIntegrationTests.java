@@ -112,7 +112,7 @@ class FocusPageIntegrationTests {
 		this.queue.enqueue("unhandled", 1, EnqueueOptions.defaults().queue("idle"));
 		this.browser = page.open("queue/idle");
 		open("Resume…");
-		page.confirm("Resume");
+		page.confirmWithoutReason("Resume");
 		awaitFocus("Pause…");
 		this.jobs.purge("idle", AUDIT);
 	}

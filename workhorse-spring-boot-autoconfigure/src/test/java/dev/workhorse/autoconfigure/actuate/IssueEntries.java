@@ -73,7 +73,7 @@ final class IssueEntries {
 		this.page.browser().run("""
 				[...document.querySelectorAll('.pauses tr')].find((row) => row.innerText.includes(`%s`))
 				  .querySelector('button').click()""".formatted(pause));
-		this.page.confirm("Resume");
+		this.page.confirmWithoutReason("Resume");
 	}
 
 	String text() throws Exception {

@@ -153,7 +153,7 @@ class KeyLimitsEndpointIntegrationTests {
 					override | "concurrencyKey":"acme","rateLimit":0,"ratePeriod":"1s" | 'rateLimit' must be at least 1. To stop
 					override | "concurrencyKey":"acme","concurrency":-1 | 'concurrency' must be 1 to 10
 					override | "concurrencyKey":"acme","concurrency":10001 | 'concurrency' must be 1 to 10
-					override | "concurrencyKey":"acme","concurrency":1.5 | 'concurrency' must be of type Integer
+					override | "concurrencyKey":"acme","concurrency":1.5 | 'concurrency' must be a whole number from 1 to 10000
 					override | "concurrencyKey":"acme","concurrency":2,"rateLimit":5 | 'ratePeriod' is required with 'rateLimit'
 					override | "concurrencyKey":"acme","concurrency":2,"ratePeriod":"1s" | 'rateLimit' is required with 'ratePeriod'
 					override | "concurrencyKey":"acme","rateLimit":5,"ratePeriod":60 | 'ratePeriod' needs a unit

@@ -185,7 +185,7 @@ class KeyPausesPageIntegrationTests {
 		page.open("queue/bulk").click("Resume…");
 		this.browser.awaitText("mail – bob: unpaid");
 		this.jobs.partPauses().resume(QueuePart.ofKey("default", "acme"), AUDIT);
-		page.confirm("Resume");
+		page.confirmWithoutReason("Resume");
 		this.browser.awaitText("Resumed this key in bulk, mail. The pause had already ended in default.");
 		assertThat(parts()).containsExactly(QueuePart.ofKey("mail", "globex"));
 	}
@@ -200,7 +200,7 @@ class KeyPausesPageIntegrationTests {
 		this.browser.awaitText("mail – the handler of webhook");
 		page.inspect("resume-key");
 		toggle("default");
-		page.confirm("Resume");
+		page.confirmWithoutReason("Resume");
 		this.browser.awaitText("Resumed this key in bulk.");
 		assertAcmeIsPausedIn("default", "mail");
 	}
@@ -215,7 +215,7 @@ class KeyPausesPageIntegrationTests {
 
 		forbiddenPath = "part-pauses/default";
 		page.open("queue/mail").click("Resume…");
-		page.confirm("Resume");
+		page.confirmWithoutReason("Resume");
 		this.browser.awaitText("Resumed this key in mail. Could not resume this key in default: You are not allowed");
 		assertAcmeIsPausedIn("default");
 		assertThat(this.browser.takeComplaints()).hasSize(2).allMatch((complaint) -> complaint.contains("403"));

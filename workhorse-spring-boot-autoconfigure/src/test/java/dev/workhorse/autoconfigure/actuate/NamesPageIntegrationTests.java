@@ -145,7 +145,10 @@ class NamesPageIntegrationTests {
 		browser.type("totalConcurrency", "3");
 		browser.click("Apply");
 		assertThat(act("Reset")).contains(name + " uses its configured limits again");
-		assertThat(act("Resume")).contains(name + " was resumed");
+		browser.click("Resume…");
+		browser.awaitText("Resume " + name + "?");
+		browser.click("Resume");
+		assertThat(browser.awaitMessage()).contains(name + " was resumed");
 		assertThat(jobs.pausedQueues()).isEmpty();
 	}
 

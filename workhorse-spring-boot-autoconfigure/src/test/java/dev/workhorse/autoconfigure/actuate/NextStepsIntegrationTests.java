@@ -254,7 +254,7 @@ class NextStepsIntegrationTests {
 		deploy();
 		send("ada", OPTIONS);
 		readPause(NextStep.PAUSED_BY_OPERATOR);
-		act("Resume…", "Resume");
+		resume();
 		assertSent("ada");
 	}
 
@@ -267,7 +267,7 @@ class NextStepsIntegrationTests {
 		send("ada", OPTIONS);
 		readPause(NextStep.PAUSED_UNTIL);
 		if (earlier) {
-			act("Resume…", "Resume");
+			resume();
 		}
 		else {
 			this.workers.pass(DAY);
@@ -607,7 +607,7 @@ class NextStepsIntegrationTests {
 		this.schedules.pause("digest", AUDIT);
 		read("paused", NextStep.SCHEDULES_PAUSED, "digest");
 		choose("View");
-		act("Resume…", "Resume");
+		resume();
 		this.browser.awaitText("digest was resumed.");
 		passUntilTheNextRun();
 		assertSent("team");
@@ -677,7 +677,7 @@ class NextStepsIntegrationTests {
 		this.browser.run("document.querySelector('dialog[open] [name=runAt]').value = '2030-01-03T00:00'");
 		act("Continue", "Reschedule 2 jobs");
 		page.open("queue/default");
-		act("Resume…", "Resume");
+		resume();
 		await(invoice, JobState.SUCCEEDED);
 		await(expiring, JobState.FAILED);
 		this.jobs.dismiss(expiring, AUDIT);
@@ -883,6 +883,11 @@ class NextStepsIntegrationTests {
 
 	private void runAgain() throws Exception {
 		act("Run again…", "Run again");
+	}
+
+	private void resume() throws Exception {
+		this.browser.click("Resume…");
+		page.confirmWithoutReason("Resume");
 	}
 
 	private void act(String button, String confirmation) throws Exception {

@@ -87,7 +87,7 @@ class OutagePageIntegrationTests {
 		page.open("queue/sms").awaitText("It resumes at");
 		page.inspect("outage-queue");
 		browser.click("Resume…");
-		page.confirm("Resume");
+		page.confirmWithoutReason("Resume");
 		browser.awaitText("sms was resumed.");
 		assertThat(this.jobs.pauses()).extracting(QueuePause::queue).containsExactly("mail");
 		this.jobs.purge("mail", new Audit("ada", "test"));

@@ -2,6 +2,7 @@ package dev.workhorse.autoconfigure.actuate;
 
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.testsupport.Browser;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -113,6 +114,21 @@ final class PageFixture implements BeforeAllCallback, AfterEachCallback, AfterAl
 	void confirm(String button) throws Exception {
 		this.browser.fill("Your name", "ada");
 		this.browser.fill("Reason", "ticket 4711");
+		this.browser.click(button);
+	}
+
+	/**
+	 * Confirm an action that keeps no reason, as "ada" if it keeps a name.
+	 */
+	void confirmWithoutReason(String button) throws Exception {
+		Polling.await("a dialog")
+			.until(() -> this.browser.run("Boolean(document.querySelector('dialog[open]'))").asBoolean());
+		assertThat(this.browser.run("Boolean(document.querySelector('dialog[open] [name=reason]'))").asBoolean())
+			.as("the dialog asks for a reason")
+			.isFalse();
+		if (this.browser.run("Boolean(document.querySelector('dialog[open] [name=by]'))").asBoolean()) {
+			this.browser.fill("Your name", "ada");
+		}
 		this.browser.click(button);
 	}
 

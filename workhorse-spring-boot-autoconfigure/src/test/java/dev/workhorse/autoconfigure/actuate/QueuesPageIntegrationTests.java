@@ -140,7 +140,7 @@ class QueuesPageIntegrationTests {
 		confirmPause(QueuePart.ofKey("imports", "secret"));
 		assertThat(this.browser.awaitText("1 key paused")).doesNotContain("secret");
 		this.browser.click("Resume…");
-		page.confirm("Resume");
+		page.confirmWithoutReason("Resume");
 		this.browser.awaitText("Resumed this key in imports.");
 		this.browser.click("Pause type…");
 		confirmPause(QueuePart.ofType("imports", "import.row"));
@@ -155,7 +155,7 @@ class QueuesPageIntegrationTests {
 		page.confirm("Pause");
 		this.browser.awaitText("by ada: ticket 4711");
 		this.browser.click("Resume…");
-		page.confirm("Resume");
+		page.confirmWithoutReason("Resume");
 		this.browser.awaitText("default was resumed.");
 		this.browser.click("Limits…");
 		this.browser.fill("Concurrency per node", "7");

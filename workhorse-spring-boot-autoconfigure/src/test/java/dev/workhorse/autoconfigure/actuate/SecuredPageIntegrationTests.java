@@ -130,7 +130,7 @@ class SecuredPageIntegrationTests {
 		assertThat(jobs.partPauses().list()).extracting(PartPause::part)
 			.containsExactly(QueuePart.ofKey("default", "acme"));
 		browser.click("Resume…");
-		browser.fill("Reason", "paid");
+		browser.awaitText("Recorded in the application’s log as grace");
 		browser.click("Resume");
 		browser.awaitText("Resumed this key in default.");
 	}

@@ -97,7 +97,7 @@ class SilentTroublePageIntegrationTests {
 		page.confirm("Remove");
 		browser.awaitText("archive was removed.");
 		browser.click("Resume…");
-		page.confirm("Resume");
+		page.confirmWithoutReason("Resume");
 		browser.awaitText("inventory was resumed.");
 
 		assertThat(schedules.find("archive")).isEmpty();

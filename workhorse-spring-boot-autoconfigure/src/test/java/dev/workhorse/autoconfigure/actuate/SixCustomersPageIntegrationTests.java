@@ -82,7 +82,7 @@ class SixCustomersPageIntegrationTests {
 		assertThat(this.shop.started).filteredOn((job) -> job.startsWith("acme")).containsExactly("acme order 0");
 
 		this.browser.click("Resume…");
-		page.confirm("Resume");
+		page.confirmWithoutReason("Resume");
 		this.browser.awaitText("Resumed this key in billing, default, mail, reports, stock.");
 		Polling.await("all customers").until(() -> this.shop.started.containsAll(this.expected));
 		Polling.await("the end of all jobs").until(this.jobs::countLive, List::isEmpty);

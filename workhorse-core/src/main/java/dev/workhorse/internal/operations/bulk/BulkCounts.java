@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -30,6 +31,13 @@ import org.jspecify.annotations.Nullable;
 public final class BulkCounts {
 
 	private static final String OPERATION_NAME = "prepare a bulk action";
+
+	/**
+	 * The actions that take all jobs that a search for a text lists. The others end a job
+	 * or run its handler, which cannot be undone, so they take only exact matches.
+	 */
+	private static final Set<BulkAction.Kind> REVERSIBLE = Set.of(BulkAction.Kind.RESCHEDULE,
+			BulkAction.Kind.CHANGE_PRIORITY, BulkAction.Kind.MOVE);
 
 	private final CallerTransaction transaction;
 
@@ -83,7 +91,7 @@ public final class BulkCounts {
 	 * @param name the name of the operation, for messages
 	 */
 	BulkProgress select(BulkAction request, Candidates candidates, String name) {
-		return countAll(new Plan<>(request, name, candidates.queue(), (action) -> candidates.jobs(), false,
+		return countAll(new Plan<>(request, name, candidates.queue(), (action) -> candidates.jobs(), false, false,
 				(action) -> this.selection.finish(action, 0, name)));
 	}
 
@@ -128,19 +136,29 @@ public final class BulkCounts {
 		if (request.kind() == BulkAction.Kind.ERASE) {
 			return planErasure(search);
 		}
-		Candidates candidates = jobsMatching(request.kind(), search);
-		if (request.kind() == BulkAction.Kind.ABORT) {
-			return new Plan<>(request, OPERATION_NAME, candidates.queue(),
-					(action) -> this.prefetchedJobs.afterNodesHaveReported(candidates.jobs(), action), false,
-					this::finish);
-		}
-		return plan(request, candidates);
+		JobSource found = jobsMatching(request.kind(), search).jobs();
+		boolean sortsOutLookalikes = search.text() != null && !REVERSIBLE.contains(request.kind());
+		return new Plan<>(request, OPERATION_NAME, search.queue(), (action) -> {
+			JobSource jobs = (sortsOutLookalikes) ? withoutLookalikes(found, search, action) : found;
+			return (request.kind() != BulkAction.Kind.ABORT) ? jobs
+					: this.prefetchedJobs.afterNodesHaveReported(jobs, action);
+		}, request.kind() == BulkAction.Kind.RETRY, sortsOutLookalikes, this::finish);
+	}
+
+	private JobSource withoutLookalikes(JobSource found, SearchCriteria search, PreparedAction action) {
+		return (after) -> {
+			Page<UUID> page = found.readPage(after);
+			Set<UUID> exact = Set.copyOf(this.scanner.exactMatchesAmong(search, page.items()));
+			this.selection.addToList(action, CountList.LOOKALIKES,
+					page.items().stream().filter((id) -> !exact.contains(id)).toList(), OPERATION_NAME);
+			return new Page<>(page.items().stream().filter(exact::contains).toList(), page.next());
+		};
 	}
 
 	private Plan<ErasureCount> planErasure(SearchCriteria search) {
 		this.erasures.requirePossible(search);
 		return new Plan<>(BulkAction.erase(), ErasureSelection.OPERATION_NAME, search.queue(),
-				(action) -> this.erasures.exactMatches(search, action), false,
+				(action) -> this.erasures.exactMatches(search, action), false, false,
 				(action) -> this.erasures.finish(search, action));
 	}
 
@@ -154,15 +172,17 @@ public final class BulkCounts {
 
 	private Plan<BulkProgress> plan(BulkAction request, Candidates candidates) {
 		return new Plan<>(request, OPERATION_NAME, candidates.queue(), (action) -> candidates.jobs(),
-				request.kind() == BulkAction.Kind.RETRY, this::finish);
+				request.kind() == BulkAction.Kind.RETRY, false, this::finish);
 	}
 
 	private BulkProgress finish(PreparedAction action) {
 		SideEffects.Counted effects = this.sideEffects.count(action, OPERATION_NAME);
 		List<Consequence> consequences = new ArrayList<>(effects.consequences());
 		consequences.addAll(action.countPosition().leftOut());
+		Lookalikes lookalikes = this.selection.countLookalikes(action, OPERATION_NAME);
 		return this.selection.finish(action, effects.relatives(), OPERATION_NAME)
 			.withConsequences(consequences)
+			.withLookalikes(lookalikes)
 			.withIneligibleCountFrom(action.countPosition().found());
 	}
 
@@ -179,8 +199,7 @@ public final class BulkCounts {
 	}
 
 	private PartialCount run(Plan<?> plan, @Nullable UUID unfinished, BooleanSupplier timeIsUp) {
-		PreparedAction action = (unfinished != null)
-				? this.selection.findUnfinished(unfinished, plan.request().kind(), plan.name()) : begin(plan);
+		PreparedAction action = (unfinished != null) ? resume(plan, unfinished) : begin(plan);
 		while (action.countPosition().stage() != Stage.FINISH) {
 			action = advance(plan, action, timeIsUp);
 			if (timeIsUp.getAsBoolean()) {
@@ -194,7 +213,18 @@ public final class BulkCounts {
 		BulkAction request = plan.request();
 		return this.selection.begin(
 				(request.kind() == BulkAction.Kind.ABORT) ? BulkAction.abort(latestStartOf(request)) : request,
-				plan.queue(), plan.name());
+				plan.queue(), CountPosition.start(plan.sortsOutLookalikes()), plan.name());
+	}
+
+	private PreparedAction resume(Plan<?> plan, UUID unfinished) {
+		PreparedAction action = this.selection.findUnfinished(unfinished, plan.request().kind(), plan.name());
+		// A count that a node of 0.12.0 began may already have selected lookalikes.
+		if (action.countPosition().sortsOutLookalikes() != plan.sortsOutLookalikes()) {
+			throw new InvalidRequestException("id",
+					"that of a count that a node of this release began for the same search; count again",
+					unfinished.toString());
+		}
+		return action;
 	}
 
 	// Limits an abort to attempts that have started by now, because the operator's
@@ -234,10 +264,12 @@ public final class BulkCounts {
 	 * @param queue the queue that is searched, {@code null} for any
 	 * @param jobs supplies the candidates for the stored action
 	 * @param listsRelatives whether the count has the stage {@link Stage#RELATIVES}
+	 * @param sortsOutLookalikes see {@link CountPosition}
 	 * @param finish runs the last stage
 	 */
 	private record Plan<T extends BulkProgress>(BulkAction request, String name, @Nullable String queue,
-			Function<PreparedAction, JobSource> jobs, boolean listsRelatives, Function<PreparedAction, T> finish) {
+			Function<PreparedAction, JobSource> jobs, boolean listsRelatives, boolean sortsOutLookalikes,
+			Function<PreparedAction, T> finish) {
 	}
 
 }

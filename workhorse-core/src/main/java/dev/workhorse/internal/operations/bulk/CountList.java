@@ -24,7 +24,7 @@ enum CountList {
 	RELATIVES,
 
 	/**
-	 * The jobs that the search of an erasure has found, but that do not match exactly.
+	 * The jobs that the search has found, but that do not match exactly.
 	 */
 	LOOKALIKES,
 

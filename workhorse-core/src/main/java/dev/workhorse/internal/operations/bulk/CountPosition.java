@@ -19,24 +19,37 @@ import org.jspecify.annotations.Nullable;
  * failover.
  *
  * @param stage what to do next
+ * @param sortsOutLookalikes whether jobs whose text is only similar are left out, by an
+ * action other than an erasure
  * @param found how many jobs the search has found, including ineligible ones
  * @param after the cursor within the stage, {@code null} at its start
  * @param leftOut the ineligible jobs for which the operation has given a reason
  */
-record CountPosition(Stage stage, long found, @Nullable String after, List<CountedConsequence> leftOut) {
+record CountPosition(Stage stage, boolean sortsOutLookalikes, long found, @Nullable String after,
+		List<CountedConsequence> leftOut) {
 
-	static final CountPosition START = new CountPosition(Stage.SELECT, 0, null, List.of());
+	/**
+	 * Precedes the stored stage of a count that sorts out lookalikes. A node of 0.12.0
+	 * would add them to the selection. It cannot read such a stage, so it does not
+	 * continue the count.
+	 */
+	private static final String EXACT = "exact-";
+
+	static CountPosition start(boolean sortsOutLookalikes) {
+		return new CountPosition(Stage.SELECT, sortsOutLookalikes, 0, null, List.of());
+	}
 
 	static CountPosition read(JsonNode stored) {
 		List<CountedConsequence> leftOut = new ArrayList<>();
 		stored.path("leftOut").forEach((jobs) -> leftOut.add(CountedConsequence.read(jobs)));
-		return new CountPosition(Labeled.of(Stage.class, stored.path("stage").asText()), stored.path("found").asLong(),
-				stored.path("after").textValue(), List.copyOf(leftOut));
+		String stage = stored.path("stage").asText();
+		return new CountPosition(Labeled.of(Stage.class, stage.replace(EXACT, "")), stage.startsWith(EXACT),
+				stored.path("found").asLong(), stored.path("after").textValue(), List.copyOf(leftOut));
 	}
 
 	String toJson() {
 		ObjectNode stored = JsonNodeFactory.instance.objectNode()
-			.put("stage", this.stage.label())
+			.put("stage", ((this.sortsOutLookalikes) ? EXACT : "") + this.stage.label())
 			.put("found", this.found)
 			.put("after", this.after);
 		ArrayNode reasons = stored.putArray("leftOut");
@@ -48,14 +61,16 @@ record CountPosition(Stage stage, long found, @Nullable String after, List<Count
 		Map<String, CountedConsequence> byKind = new TreeMap<>();
 		Stream.concat(this.leftOut.stream(), leftOutOfThem.stream())
 			.forEach((some) -> byKind.merge(some.kind(), some, CountedConsequence::plus));
-		return new CountPosition(this.stage, this.found + jobs, this.after, List.copyOf(byKind.values()));
+		return new CountPosition(this.stage, this.sortsOutLookalikes, this.found + jobs, this.after,
+				List.copyOf(byKind.values()));
 	}
 
 	/**
 	 * Move on within the stage, or to the next stage if there is no cursor.
 	 */
 	CountPosition advanceTo(@Nullable String cursor, Stage nextStage) {
-		return new CountPosition((cursor != null) ? this.stage : nextStage, this.found, cursor, this.leftOut);
+		return new CountPosition((cursor != null) ? this.stage : nextStage, this.sortsOutLookalikes, this.found, cursor,
+				this.leftOut);
 	}
 
 	/**

@@ -112,7 +112,7 @@ final class SideEffects {
 	 */
 	long countAffectedJobs(BulkAction request, JobSource jobs) {
 		BulkOperation operation = this.operations.of(request.kind());
-		MapSqlParameterSource values = PreparedAction.of(request, null).values();
+		MapSqlParameterSource values = PreparedAction.of(request, null, CountPosition.start(false)).values();
 		AtomicLong single = new AtomicLong();
 		Set<UUID> related = new HashSet<>();
 		jobs.forEachPage((ids) -> {

@@ -2,6 +2,7 @@ package dev.workhorse.internal.operations.query;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,6 +23,7 @@ import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.view.QueueTuning;
+import dev.workhorse.internal.view.ReachedLimit;
 import dev.workhorse.operations.JobHold;
 import dev.workhorse.operations.QueueLimits;
 import org.jspecify.annotations.Nullable;
@@ -75,14 +77,21 @@ public final class BlockedReasons {
 			.addValue("max_scanned", ListedRow.MAX_SCANNED_ROWS)
 			.addValue("max_filter_bytes", HeapShare.MAX_PAGE_BYTES / jobIds.size())
 			.addValue("max_batch_candidates", BatchScan.MAX_CANDIDATES);
-		List<Row> rows = new ArrayList<>(
-				this.transaction.queryMany(FIND_HOLDS, values, (row, index) -> Row.read(row, row.getBoolean("ready"))));
+		List<Row> rows = new ArrayList<>(this.transaction.queryMany(FIND_HOLDS, values,
+				(row, index) -> Row.read(row, row.getBoolean("ready"), null)));
 		Set<String> queues = rows.stream().filter(Row::ready).map(Row::queue).collect(Collectors.toSet());
 		if (!queues.isEmpty()) {
 			addLimits(values, this.limits.apply(queues));
-			rows.addAll(this.transaction.queryMany(FIND_REACHED_LIMITS, values, (row, index) -> Row.read(row, true)));
+			rows.addAll(this.transaction.queryMany(FIND_REACHED_LIMITS, values,
+					(row, index) -> Row.read(row, true, readLimit(row))));
 		}
 		return rows;
+	}
+
+	private static ReachedLimit readLimit(ResultSet row) throws SQLException {
+		Long period = row.getObject("period_ms", Long.class);
+		return new ReachedLimit((period != null) ? Duration.ofMillis(period) : null, row.getString("overridden_by"),
+				SqlValues.instantOrNull(row, "overridden_until"));
 	}
 
 	private static void addLimits(MapSqlParameterSource values, Map<String, QueueTuning> queues) {
@@ -111,23 +120,24 @@ public final class BlockedReasons {
 	 */
 	private record Row(UUID blockedJobId, String queue, boolean ready, @Nullable JobHold reason) {
 
-		static Row read(ResultSet row, boolean ready) throws SQLException {
+		static Row read(ResultSet row, boolean ready, @Nullable ReachedLimit limit) throws SQLException {
 			return new Row(row.getObject("held_id", UUID.class), row.getString("queue"), ready,
-					(row.getString("kind") != null) ? Hold.read(row) : null);
+					(row.getString("kind") != null) ? Hold.read(row, limit) : null);
 		}
 
 	}
 
 	private record Hold(String kind, String queue, @Nullable String name, @Nullable String filter,
 			@Nullable String concurrencyKey, @Nullable Integer limit, @Nullable UUID jobId, @Nullable Instant until,
-			@Nullable Long count, @Nullable Long total, boolean isGroup, boolean isCapped) implements JobHold {
+			@Nullable Long count, @Nullable Long total, boolean isGroup, boolean isCapped,
+			@Nullable ReachedLimit reachedLimit) implements JobHold, ReachedLimit.Source {
 
-		static Hold read(ResultSet row) throws SQLException {
+		static Hold read(ResultSet row, @Nullable ReachedLimit limit) throws SQLException {
 			return new Hold(row.getString("kind"), row.getString("queue"), row.getString("name"),
 					row.getString("filter"), row.getString("concurrency_key"), row.getObject("max", Integer.class),
 					row.getObject("job_id", UUID.class), SqlValues.instantOrNull(row, "until"),
 					row.getObject("count", Long.class), row.getObject("total", Long.class), row.getBoolean("is_group"),
-					row.getBoolean("capped"));
+					row.getBoolean("capped"), limit);
 		}
 
 	}

@@ -3,7 +3,7 @@
 import { html } from './preact.js';
 import { time } from './format.js';
 import { QueueChoice } from './move.js';
-import { TimeField } from './parts.js';
+import { FutureTime } from './parts.js';
 
 /** @typedef {Record<string, string>} Target The members that it adds to the request of the count. */
 /**
@@ -18,8 +18,8 @@ const HOUR = 3600000;
 /** @type {Record<string, Question | undefined>} */
 export const TARGETS = {
   reschedule: {
-    fields: () => html`<${TimeField} name="runAt" label="Run at" filter=${{ runAt: Date.now() + HOUR }} />`,
-    read: ({ runAt }) => ({ runAt: runAt && new Date(runAt).toISOString() }),
+    fields: () => html`<${FutureTime} name="runAt" label="Run at" at=${Date.now() + HOUR} required />`,
+    read: ({ runAt }) => ({ runAt }),
     name: ({ runAt }) => time(runAt),
   },
   move: {

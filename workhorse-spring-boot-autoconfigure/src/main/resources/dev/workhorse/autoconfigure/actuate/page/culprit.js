@@ -4,6 +4,7 @@ import { html } from './preact.js';
 import { get, post } from './api.js';
 import { KeyLink } from './concurrency-key.js';
 import { many, number } from './format.js';
+import { MAX_CONCURRENCY } from './limits.js';
 import { PauseKey } from './pause-key.js';
 import { PauseTypeInQueue } from './pause-part.js';
 import { Act } from './question.js';
@@ -100,5 +101,6 @@ export function TakeTurns({ queue, limit }) {
   return html`
     <${Act} label="Let keys take turns…" title=${`Let the keys of ${queue} take turns?`} confirm="Apply" run=${run}
       text="Each key then runs at most this many jobs at once on all nodes, and other keys no longer wait behind its backlog. This stays until you reset the queue’s limits."
-      fields=${html`<label>Concurrency per key<input type="number" name="concurrencyPerKey" min="1" required defaultValue=${limit} /></label>`} />`;
+      fields=${html`<label>Concurrency per key<input type="number" name="concurrencyPerKey" min="1" max=${MAX_CONCURRENCY}
+        required defaultValue=${limit} /></label>`} />`;
 }

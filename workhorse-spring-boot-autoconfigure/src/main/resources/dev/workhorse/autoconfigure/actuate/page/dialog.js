@@ -1,13 +1,24 @@
-// A dialog that stays open while its action runs, even if the view behind it changes.
+// A dialog that stays open while its action runs, even if the view behind it changes. Otherwise, it ends with its address.
 
 import { html, render, useLayoutEffect, useRef } from './preact.js';
 import { failureText } from './failure-text.js';
+import { filledIn } from './fields.js';
 import { refresh } from './refresh.js';
 import { StoreHint } from './store.js';
 
 /** @typedef {Event & { target: HTMLFormElement }} Submit */
 
 const { who } = document.body.dataset;
+
+/** Whether the open dialog shows the progress of an action. */
+let showsProgress = false;
+
+// After Back, a dialog would offer to act on jobs that the page no longer shows.
+addEventListener('popstate', () => {
+  if (!showsProgress) {
+    document.querySelectorAll('dialog').forEach((dialog) => dialog.close());
+  }
+});
 
 /** @param {(close: () => void) => unknown} content Must contain a heading with the id `dialog-title`. */
 export function openDialog(content) {
@@ -29,7 +40,7 @@ export function openDialog(content) {
 }
 
 /**
- * Lets Escape stop a running action but keep the dialog open, so that you see how far it got.
+ * Keeps the dialog of a running action open, so that you see how far it got. Escape stops the action.
  * @param {unknown} running
  * @param {() => void} stop
  */
@@ -43,12 +54,18 @@ export function useStopOnEscape(running, stop) {
       }
     }
     addEventListener('keydown', stopOnEscape);
-    return () => removeEventListener('keydown', stopOnEscape);
+    showsProgress = Boolean(running);
+    return () => {
+      removeEventListener('keydown', stopOnEscape);
+      showsProgress = false;
+    };
   }, [running]);
 }
 
 /** A `ref` for a field or button that appears after the dialog has opened. @param {HTMLElement | null} element */
 export const takeFocus = (element) => element?.focus();
+
+export const NameField = () => !who && html`<label>Your name<input name="by" required defaultValue=${localStorage.getItem('by')} /></label>`;
 
 /** @param {{ focus?: boolean }} props Set `focus` if the fields appear after the dialog has opened. */
 export function AuditFields({ focus }) {
@@ -60,8 +77,8 @@ export function AuditFields({ focus }) {
     }
   }, []);
   return html`
-    ${!who && html`<label>Your name<input name="by" required maxlength="60" defaultValue=${localStorage.getItem('by')} /></label>`}
-    <label>Reason<input ref=${reason} name="reason" required maxlength="60" /></label>`;
+    <${NameField} />
+    <label>Reason<input ref=${reason} name="reason" required /></label>`;
 }
 
 /**
@@ -71,12 +88,12 @@ export function AuditFields({ focus }) {
  */
 export function submitted(event) {
   event.preventDefault();
-  const fields = Object.fromEntries([...new FormData(event.target)].map(([name, value]) => [name, String(value)]).filter(([, value]) => value));
+  const fields = filledIn(event.target);
   if (fields.by) {
     localStorage.setItem('by', fields.by);
   }
   return fields;
 }
 
-/** @param {{ error?: Error & { status?: number } }} props */
+/** @param {{ error?: import('./failure-text.js').Problem }} props */
 export const Failure = ({ error }) => error && html`<p class="warning" role="alert">${failureText(error)}</p>`;

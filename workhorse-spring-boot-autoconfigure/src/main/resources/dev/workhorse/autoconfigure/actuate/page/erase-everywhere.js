@@ -4,7 +4,7 @@
 import { html, useEffect, useRef, useState } from './preact.js';
 import { ALL_STORES, Coverage } from './all-stores.js';
 import { post } from './api.js';
-import { ACTIONS, Outcome, Scope } from './bulk.js';
+import { ACTIONS, Outcome, Scope, afterFailure } from './bulk.js';
 import { discard } from './bulk-count.js';
 import { Consequences } from './consequences.js';
 import { AuditFields, Failure, openDialog, submitted, useStopOnEscape } from './dialog.js';
@@ -14,7 +14,7 @@ import { many } from './format.js';
 /** @typedef {import('./search.js').Criteria} Criteria */
 /** @typedef {import('./bulk.js').Count} Count */
 /** @typedef {Count & import('./erase.js').ErasureCount & { store: string }} StoreCount */
-/** @typedef {Error & { status?: number }} Problem */
+/** @typedef {import('./failure-text.js').Problem} Problem */
 /**
  * @typedef {{ count: StoreCount, progress: Count, removed: string[], leftOut?: boolean, aftermath?: import('./erase.js').Aftermath,
  *   error?: Problem }} Part The erasure in one store.
@@ -81,8 +81,8 @@ function useErasure(criteria) {
       try {
         await removeSelectedSchedules({ ...selected[index], ...audit }, removed, count.store);
       } catch (error) {
-        const { status, message } = /** @type {Problem} */ (error);
-        update({ busy: false, error: { status, message: `In store ${count.store}: ${message}` } });
+        const { status, message, mayHaveActed } = /** @type {Problem} */ (error);
+        update({ busy: false, error: { status, mayHaveActed, message: `In store ${count.store}: ${message}` } });
         return;
       }
     }
@@ -109,6 +109,7 @@ function useErasure(criteria) {
         }
       } catch (error) {
         part.error = /** @type {Problem} */ (error);
+        part.progress = afterFailure(part.progress, error);
       }
     }
     update({ audit, busy: false });

@@ -5,10 +5,9 @@ import { get, post } from './api.js';
 import { countInSteps } from './bulk-count.js';
 import { HeldKeys } from './erase-keys.js';
 import { many } from './format.js';
+import { Lookalikes } from './lookalikes.js';
 import { Tags, Time } from './parts.js';
-import { link } from './route.js';
 import { findAmong } from './search.js';
-import { storeQuery } from './store.js';
 
 /** @typedef {import('./search.js').Criteria} Criteria */
 /**
@@ -47,15 +46,6 @@ function Examples({ count: { examples, total, store }, q }) {
         </li>`)}
     </ul>`;
 }
-
-/** @param {{ count: ErasureCount }} props */
-export const Lookalikes = ({ count: { lookalikes, lookalikeJobs, store } }) => lookalikes > 0 && html`
-  <p class="warning">
-    This <strong>leaves out ${many(lookalikes, 'job')}</strong> with a similar text. An erasure takes the text only as a whole tag, key, id, value or word.
-    ${' '}<a href=${storeQuery(store ?? null) + link('jobs', null, { ids: lookalikeJobs.join(',') })} target="_blank">
-      Check ${lookalikes > lookalikeJobs.length ? `the newest ${lookalikeJobs.length}` : 'what stays'} in a new tab
-    </a>
-  </p>`;
 
 /** @param {{ total: number, relatives: number }} count */
 export const erasedJobs = ({ total, relatives }) => many(total, 'job') + (relatives > 0 ? ` and ${many(relatives, 'related job')}` : '');
@@ -122,7 +112,11 @@ export async function removeSelectedSchedules(fields, removed, store) {
   const selected = Object.keys(fields).filter((field) => field.startsWith(REMOVE)).map((field) => field.slice(REMOVE.length));
   for (const name of selected.filter((each) => !removed.includes(each))) {
     const { outcome } = await post(`recurring-jobs/${name}`, { action: 'remove', ...audit }, store).catch((error) => {
-      throw error.status ? refusal(`Could not remove ${name}. ${error.message}`) : error;
+      // An earlier try, whose answer was lost, may have removed it.
+      if (error.status === 404) {
+        return { outcome: 'removed' };
+      }
+      throw !error.mayHaveActed ? refusal(`Could not remove ${name}. ${error.message}`) : error;
     });
     if (outcome !== 'removed') {
       throw refusal(`The code declares ${name}, so you can only pause it, under Recurring.`);

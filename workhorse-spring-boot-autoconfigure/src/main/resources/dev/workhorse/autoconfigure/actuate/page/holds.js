@@ -3,13 +3,15 @@
 import { html } from './preact.js';
 import { ConcurrencyKey, KeyLink } from './concurrency-key.js';
 import { many, number } from './format.js';
+import { periodName } from './limits.js';
 import { JobLink, Time } from './parts.js';
 import { link } from './route.js';
 import { SlowDown } from './slow-down.js';
 
 /**
  * @typedef {{ kind: string, queue: string, name?: string, filter?: object | string, concurrencyKey?: string, limit: number,
- *   jobId?: string, until?: string, count: number, capped: boolean, total: number, group: boolean, blockedId?: string }} Hold
+ *   jobId?: string, until?: string, count: number, capped: boolean, total: number, group: boolean, blockedId?: string,
+ *   page?: { period?: string, overriddenBy?: string, overriddenUntil?: string } }} Hold
  *   The page adds `blockedId`, the job that waits.
  */
 
@@ -28,7 +30,11 @@ const isOwnLimit = ({ kind, name }) => name === 'own' && ['concurrency-per-key',
 
 /** @param {Hold} hold */
 const rate = (hold) => html`has used its ${isOwnLimit(hold) ? 'own rate' : html`<code>${hold.kind}</code>`} of ${
-  many(hold.limit, 'start')} until <${Time} at=${hold.until} />`;
+  many(hold.limit, 'start')}${hold.page?.period && ` per ${periodName(hold.page.period)}`} until <${Time} at=${hold.until} />`;
+
+/** @param {Hold} hold */
+const override = ({ page }) => page?.overriddenBy && html` That is an override by <b>${page.overriddenBy}</b>, ${
+  page.overriddenUntil ? html`which ends at <${Time} at=${page.overriddenUntil} />` : 'which has no end'}.`;
 
 /** @param {Hold} hold */
 function prerequisites({ count, capped, total, group, jobId, name }) {
@@ -61,11 +67,11 @@ const SENTENCES = {
   concurrency: ({ limit }, queue) => html`The queue ${queue} is at capacity: its <code>concurrency</code> allows ${many(limit, 'job')} across all nodes.`,
   'total-concurrency': ({ kind, limit }, queue) => html`The queue ${queue} has reached its <code>${kind}</code> of ${limit}.`,
   'concurrency-per-key': (hold, queue) => html`The ${key(hold)} has reached ${
-    isOwnLimit(hold) ? 'its own concurrency' : html`the <code>${hold.kind}</code>`} of ${hold.limit} in ${queue}.${' '}
+    isOwnLimit(hold) ? 'its own concurrency' : html`the <code>${hold.kind}</code>`} of ${hold.limit} in ${queue}.${override(hold)}${' '}
     <${JobLink} id=${hold.jobId}>See a job that holds it<//>.`,
   ordered: (hold, queue) => html`The queue ${queue} is ordered, and <${JobLink} id=${hold.jobId}>another job<//> with the ${key(hold)} comes first.`,
   'rate-limit': (hold, queue) => html`The queue ${queue} ${rate(hold)}.`,
-  'rate-limit-per-key': (hold, queue) => html`In ${queue}, the ${key(hold)} ${rate(hold)}.`,
+  'rate-limit-per-key': (hold, queue) => html`In ${queue}, the ${key(hold)} ${rate(hold)}.${override(hold)}`,
 };
 
 /** @param {Hold} hold */
@@ -88,7 +94,8 @@ export const Holds = ({ id, holds }) => holds.length > 0 && html`
         <div>
           <p>${sentence({ ...hold, blockedId: id })}</p>
           ${isOwnLimit(hold) && html`
-            <p class="details">That is the key’s plan or override, which no setting of the queue changes. To start the job sooner, override it with a higher limit.</p>`}
+            <p class="details">
+              ${hold.page?.overriddenBy ? 'The limit is the key’s own' : 'That is the key’s plan'}, which no setting of the queue changes. To start the job sooner, override it with a higher limit.</p>`}
         </div>
         ${isOwnLimit(hold) && html`<${SlowDown} label="Override its limits…" job=${{ id, queue: hold.queue, concurrencyKey: hold.concurrencyKey }} />`}
       </li>`)}

@@ -50,7 +50,9 @@ export function JobActions({ found, picked, clear }) {
   const scope = selects ? { ...criteria, ids: picked.map(({ id }) => id).join(',') } : criteria;
   // An erasure does not accept a search in errors or by a job's key, and selected rows are identified by their ids.
   const erased = without(scope, 'keyOf', ...(scope.onlyInErrors ? ['q', 'onlyInErrors'] : []));
-  const scopeOf = (/** @type {string} */ action) => (action === 'erase' ? erased : scope);
+  // Whoever selects a row means that job, even if its text is only similar.
+  const changed = selects ? without(scope, 'q', 'onlyInErrors') : scope;
+  const scopeOf = (/** @type {string} */ action) => (action === 'erase' ? erased : changed);
   const types = [...new Set((selects ? picked : found.items).map(({ type }) => type))];
   const buttons = actions.map((action) => html`<${BulkButton} key=${action} action=${action} filter=${scopeOf(action)} types=${types} onDone=${clear} />`);
   if (selects) {

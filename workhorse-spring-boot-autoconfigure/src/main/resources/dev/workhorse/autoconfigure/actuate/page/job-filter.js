@@ -3,6 +3,7 @@
 import { html, useEffect, useLayoutEffect, useRef, useState } from './preact.js';
 import { get } from './api.js';
 import { Criterion, changed, without } from './criteria.js';
+import { check, edited } from './fields.js';
 import { link } from './route.js';
 import { Field, TimeField } from './parts.js';
 import { refresh } from './refresh.js';
@@ -19,25 +20,6 @@ function go(address) {
     refresh();
   }
   location.hash = address;
-}
-
-/**
- * A concurrency key without its spaces could be another customer's.
- * @type {(name: string, value: string) => string}
- */
-const tidied = (name, value) => (name === 'concurrencyKey' && value.trim() ? value : value.trim());
-
-/**
- * Reads the fields. A time that was not edited is left out, because its field has dropped the seconds.
- * So is other unedited text, because trimming a name, or the field's loss of line breaks, would select other jobs.
- * @param {HTMLFormElement} form
- * @param {Criteria} filter
- */
-function entered(form, filter) {
-  const fields = /** @type {HTMLInputElement[]} */ ([...form.querySelectorAll('[name]')]);
-  return Object.fromEntries(fields
-    .filter(({ name, type, value, defaultValue }) => value !== (type === 'datetime-local' ? defaultValue : filter[name]?.replace(/[\r\n]/g, '')))
-    .map(({ name, type, value }) => [name, type === 'datetime-local' && value ? new Date(value).toISOString() : tidied(name, value)]));
 }
 
 /**
@@ -97,7 +79,7 @@ export function JobFilter({ filter }) {
   /** @param {Event} event */
   function submit(event) {
     event.preventDefault();
-    go(changed(filter, entered(form.current, filter)));
+    go(changed(filter, edited(form.current, filter)));
     if (document.activeElement?.closest('.filter')) {
       toggle.current.focus();
     }
@@ -106,10 +88,10 @@ export function JobFilter({ filter }) {
 
   /**
    * Applies a suggestion, and drops the text that the user typed to find it.
-   * @type {(field: string) => (choice: import('./suggest.js').Choice, edited: boolean) => void}
+   * @type {(field: string) => (choice: import('./suggest.js').Choice, wasTyped: boolean) => void}
    */
-  const choose = (field) => ({ kind, value }, edited) => go(
-    changed(filter, { ...entered(form.current, filter), ...(edited && { [field]: undefined }), [kind]: value }));
+  const choose = (field) => ({ kind, value }, wasTyped) => check(form.current) && go(
+    changed(filter, { ...edited(form.current, filter), ...(wasTyped && { [field]: undefined }), [kind]: value }));
 
   return html`
     <form class="job-filter" role="search" ref=${form} onSubmit=${submit}>

@@ -12,6 +12,10 @@ import { Act, mayAct } from './question.js';
 /** @typedef {{ at: string, by: string, reason: string, limits: Values }} Change */
 /** @typedef {{ configured: Values, override: Values, effective: Values, ordered: boolean, changes: Change[] }} Tuning */
 
+/** The bounds of the endpoint. */
+export const MAX_CONCURRENCY = 10_000;
+export const MAX_RATE = 1_000_000;
+
 /** @type {Limit[]} */
 const LIMITS = [
   { key: 'concurrency', label: 'Concurrency per node' },
@@ -56,7 +60,8 @@ export const PeriodField = ({ name, label, period: current = 'PT1M' }) => html`
 const LimitField = ({ limit, tuning }) => html`
   <div class="limit-field">
     <label>${limit.label}
-      <input type="number" min="1" name=${limit.key} placeholder=${asConfigured(limit, tuning)} defaultValue=${tuning.override[limit.key]} />
+      <input type="number" min="1" max=${limit.period ? MAX_RATE : MAX_CONCURRENCY} name=${limit.key}
+        placeholder=${asConfigured(limit, tuning)} defaultValue=${tuning.override[limit.key]} />
     </label>
     ${limit.period && html`<${PeriodField} name=${limit.period} label=${limit.label} period=${tuning.effective[limit.period]} />`}
   </div>`;

@@ -1,6 +1,7 @@
 // Small things that several views show.
 
 import { html } from './preact.js';
+import { edited } from './fields.js';
 import { fieldMinute, fullTime, time } from './format.js';
 import { jobAddress, link } from './route.js';
 
@@ -46,8 +47,8 @@ export function Filter({ view, filter, children }) {
   function apply(event) {
     event.preventDefault();
     const fields = [...event.target.elements].filter(({ name }) => name);
-    const values = Object.fromEntries(fields.map((field) => [field.name, valueOf(field)]));
-    location.hash = link(view, null, values);
+    const applied = Object.fromEntries(fields.map(({ name }) => [name, filter[name]]));
+    location.hash = link(view, null, { ...applied, ...edited(event.target, filter) });
   }
   return html`
     <form class="filter" role="search" onSubmit=${apply} key=${JSON.stringify(filter)}>
@@ -56,13 +57,25 @@ export function Filter({ view, filter, children }) {
     </form>`;
 }
 
-/** People in different time zones see the same jobs behind an address. */
-const valueOf = ({ type, value }) => (type === 'datetime-local' && value ? new Date(value).toISOString() : value);
+/**
+ * The text for an empty list. With a filter, it must not claim that there is nothing at all.
+ * @type {(filter: object | undefined, text: string) => string}
+ */
+export const unlessFiltered = (filter, text) => (Object.keys(filter ?? {}).some((name) => name !== 'after') ? 'Nothing matches this filter.' : text);
 
 export const Field = ({ name, label, filter }) => html`<label>${label}<input name=${name} defaultValue=${filter[name]} /></label>`;
 
 export const TimeField = ({ name, label, filter }) => html`
   <label>${label}<input type="datetime-local" name=${name} defaultValue=${fieldMinute(filter[name] ?? NaN)} /></label>`;
+
+const MINUTE = 60_000;
+
+/** A time field takes whole minutes, and rounding down could give a time that has passed. @param {number} at */
+export const roundedUp = (at) => fieldMinute(Math.ceil(at / MINUTE) * MINUTE);
+
+/** @param {{ name: string, label: string, at?: number, required?: boolean }} props */
+export const FutureTime = ({ name, label, at, required }) => html`
+  <label>${label}<input type="datetime-local" name=${name} min=${roundedUp(Date.now() + 1)} required=${required} defaultValue=${at && roundedUp(at)} /></label>`;
 
 export const Next = ({ view, filter, page, first = 'Latest', next = 'Older' }) => html`
   <p class="pages">

@@ -103,7 +103,7 @@ function TypedPartDialog({ queue, close }) {
       queues=${scope.known && (key ? scope.chosen : [queue])} close=${close}>
       ${scope.known ? html`
         <label>Job type<input name="type" autocomplete="off" /></label>
-        <label>Concurrency key<textarea rows="2" autocomplete="off" spellcheck=${false} onKeyDown=${submitOnEnter}
+        <label>Concurrency key<textarea data-name="concurrencyKey" rows="2" autocomplete="off" spellcheck=${false} onKeyDown=${submitOnEnter}
           onInput=${(/** @type {Input} */ { target }) => setKey(withoutLineEnd(target.value))}></textarea></label>
         <p class="hint">Give one or both, exactly as the jobs have them.</p>
         ${key ? html`<${KeyScope} concurrencyKey=${key} scope=${scope} />` : html`<p class="bulk-scope">Only in the queue <b>${queue}</b></p>`}`

@@ -2,6 +2,7 @@
 
 import { html, useLayoutEffect, useRef, useState } from './preact.js';
 import { actionsEnabled, mayAct } from './access.js';
+import { NameField, submitted } from './dialog.js';
 import { failureText } from './failure-text.js';
 import { refresh } from './refresh.js';
 import { StoreHint } from './store.js';
@@ -19,7 +20,8 @@ export const announce = (message) => say(message);
 /**
  * Ask before something is done. It has a title, a text that says what happens, an optional warning, the label of the
  * button, and run({ by, reason }), which does it and returns a message. Set danger if it cannot be undone. The values of
- * optional fields are passed to run, too. Set recordedIn if no timeline records it.
+ * optional fields are passed to run, too. Set recordedIn if no timeline records it, and keeps to 'name' or 'nothing'
+ * if the reason is not recorded.
  */
 export const act = (action) => ask({ ...action });
 
@@ -45,15 +47,13 @@ export function Question() {
   }, [action]);
 
   async function run(event) {
-    event.preventDefault();
-    const audit = Object.fromEntries(new FormData(event.target));
-    localStorage.setItem('by', audit.by ?? '');
+    const audit = submitted(event);
     dialog.current.close();
     setMessage('Working…');
     try {
       setMessage(await action.run(audit));
     } catch (error) {
-      setMessage(failureText(error));
+      setMessage(failureText(error, { isRepeatable: false }));
     }
     refresh();
   }
@@ -74,11 +74,12 @@ export function Question() {
           ${action.danger && html`<p class="danger">This cannot be undone.</p>`}
           ${action.warning && html`<p class="warning">${action.warning}</p>`}
           ${action.fields}
-          ${!who && html`<label>Your name<input name="by" required maxlength="60" defaultValue=${localStorage.getItem('by')} /></label>`}
-          <label>Reason<input name="reason" required maxlength="60" autofocus /></label>
-          <p class="hint">Recorded in ${action.recordedIn ?? 'the timeline'}${who && ` as ${who}`}.</p>
+          ${action.keeps !== 'nothing' && html`
+            <${NameField} />
+            ${!action.keeps && html`<label>Reason<input name="reason" required autofocus /></label>`}
+            <p class="hint">Recorded in ${action.recordedIn ?? 'the timeline'}${who && ` as ${who}`}.</p>`}
           <div class="buttons">
-            <button type="button" onClick=${() => dialog.current.close()}>Go back</button>
+            <button type="button" autofocus=${Boolean(action.keeps)} onClick=${() => dialog.current.close()}>Go back</button>
             <button class=${action.danger ? 'primary danger' : 'primary'}>${action.confirm}</button>
           </div>
         </form>

@@ -30,15 +30,13 @@ const send = (queue, action, message) => (audit) => post(`queues/${queue}`, { ac
 
 /** @param {{ queue: string }} props */
 export const Resume = ({ queue }) => html`
-  <${Act} label="Resume…" title=${`Resume ${queue}?`} text="Its jobs start again." confirm="Resume"
+  <${Act} label="Resume…" title=${`Resume ${queue}?`} text="Its jobs start again." confirm="Resume" keeps="nothing"
     run=${send(queue, 'resume', `${queue} was resumed.`)} />`;
 
 /** @param {{ queue: string }} props */
 export function Pause({ queue }) {
-  /** @param {{ until: string }} fields */
-  const run = ({ until, ...audit }) => send(queue, 'pause', `${queue} is paused.`)(until ? { ...audit, until: new Date(until).toISOString() } : audit);
   return html`
-    <${Act} label="Pause…" title=${`Pause ${queue}?`} confirm="Pause" run=${run}
+    <${Act} label="Pause…" title=${`Pause ${queue}?`} confirm="Pause" run=${send(queue, 'pause', `${queue} is paused.`)}
       text="Running jobs finish. No other job of this queue starts until you resume it, or the time below has come."
       fields=${html`<${UntilField} />`} />`;
 }

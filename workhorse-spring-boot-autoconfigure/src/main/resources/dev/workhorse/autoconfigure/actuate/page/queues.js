@@ -5,7 +5,7 @@ import { get } from './api.js';
 import { count, many, number, since } from './format.js';
 import { LatestOverrides, loadLatestOverrides } from './key-overrides.js';
 import { ChangeLimits, LimitSummary } from './limits.js';
-import { Field, Filter, Next } from './parts.js';
+import { Field, Filter, Next, unlessFiltered } from './parts.js';
 import { PausedPartsMark } from './pauses.js';
 import { Progress } from './progress.js';
 import { HowToAct } from './question.js';
@@ -85,7 +85,7 @@ function Row(usage) {
 /** @param {{ route: { filter: Criteria }, data: { items: Usage[], total: number, capped: boolean, next?: string, overrides: unknown } }} props */
 export const View = ({ route: { filter }, data }) => html`
   <h1>Queues</h1>
-  <p class="lead">${many(data.total, 'queue')}.${data.total > 1 && ' Those with a pause or a long wait come first.'}</p>
+  <p class="lead">${data.total > 0 ? `${many(data.total, 'queue')}.` : unlessFiltered(filter, '0 queues.')}${data.total > 1 && ' Those with a pause or a long wait come first.'}</p>
   ${(data.total > PAGE_SIZE || filter.nameContains) && html`
     <${Filter} view="queues" filter=${filter}><${Field} name="nameContains" label="Name contains" filter=${filter} /><//>`}
   ${data.items.length > 0 && html`<ul class="queues">${data.items.map((usage) => html`<${Row} key=${usage.queue} ...${usage} />`)}</ul>`}

@@ -23,17 +23,17 @@ const queuesOf = (pauses) => pauses.map(({ queue }) => queue).join(', ');
  * @param {PartPause[]} pauses
  * @param {Record<string, string>} audit
  */
-async function resume(pauses, { by, reason }) {
+async function resume(pauses, { by }) {
   /** @type {PartPause[]} */
   const resumed = [];
   /** @type {PartPause[]} */
   const ended = [];
   const failures = [];
   for (const pause of pauses) {
-    const { outcome, error } = await post(`part-pauses/${pause.queue}`, { action: 'resume', pauseId: pause.id, by, reason })
+    const { outcome, error } = await post(`part-pauses/${pause.queue}`, { action: 'resume', pauseId: pause.id, by })
       .catch((failure) => ({ error: failure }));
     if (error) {
-      failures.push(`Could not resume ${nameOf(pause)} in ${pause.queue}: ${failureText(error)}`);
+      failures.push(`${error.mayHaveActed ? 'Got no answer about' : 'Could not resume'} ${nameOf(pause)} in ${pause.queue}: ${failureText(error)}`);
     } else {
       (outcome === 'resumed' ? resumed : ended).push(pause);
     }
@@ -54,6 +54,8 @@ function question(pauses) {
     title: `Resume ${nameOf(pauses[0])} in ${queuesOf(pauses)}?`,
     text: html`${concurrencyKey != null && html`The key is <${ConcurrencyKey} value=${concurrencyKey} />. `}Its jobs start again, unless another pause covers them.${delayed}`,
     confirm: 'Resume',
+    keeps: 'name',
+    recordedIn: 'the application’s log',
     run: (/** @type {Record<string, string>} */ audit) => resume(pauses, audit),
   };
 }

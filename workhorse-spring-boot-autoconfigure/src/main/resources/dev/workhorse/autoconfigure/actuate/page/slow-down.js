@@ -6,7 +6,7 @@ import { ConcurrencyKey } from './concurrency-key.js';
 import { AuditFields, Failure, openDialog, submitted, takeFocus } from './dialog.js';
 import { concurrencyText, limitText, raises, rateText } from './key-limit.js';
 import { RemoveOverride } from './key-overrides.js';
-import { PeriodField } from './limits.js';
+import { MAX_CONCURRENCY, MAX_RATE, PeriodField } from './limits.js';
 import { Table, Time } from './parts.js';
 import { UntilField } from './pause-part.js';
 import { mayAct } from './question.js';
@@ -55,9 +55,9 @@ function limitIn(form) {
 
 /** @param {{ limits: KeyLimits, first: Limit }} props */
 const Fields = ({ limits: { perKey, plan, override, ordered }, first }) => html`
-  ${!ordered && html`<label>Concurrency<input type="number" name="concurrency" min="1" defaultValue=${first.concurrency} /></label>`}
+  ${!ordered && html`<label>Concurrency<input type="number" name="concurrency" min="1" max=${MAX_CONCURRENCY} defaultValue=${first.concurrency} /></label>`}
   <div class="limit-field">
-    <label>Rate<input type="number" name="rateLimit" min="1" defaultValue=${first.rateLimit} /></label>
+    <label>Rate<input type="number" name="rateLimit" min="1" max=${MAX_RATE} defaultValue=${first.rateLimit} /></label>
     <${PeriodField} name="ratePeriod" label="Rate" period=${first.ratePeriod ?? plan?.ratePeriod ?? perKey.ratePeriod} />
   </div>
   <${UntilField} until=${override?.until} />`;
@@ -73,9 +73,8 @@ function OverrideForm({ job, limits, suggested, onDone, close }) {
 
   /** @param {import('./dialog.js').Submit} event */
   function submit(event) {
-    const { by, reason, until: local } = submitted(event);
+    const { by, reason, until } = submitted(event);
     const limit = limitIn(event.target);
-    const until = local && new Date(local).toISOString();
     if (!limit.concurrency && !limit.rateLimit) {
       setState({ incomplete: true });
     } else if (!busy) {

@@ -59,13 +59,13 @@ export function StoreSearch() {
     <div class="store-search">
       <form class="filter" onSubmit=${(/** @type {Submit} */ event) => find(submitted(event).job)}>
         <label>Job id
-          <input name="job" required pattern=${ID} title="A whole job id, with its four hyphens" autocomplete="off" defaultValue=${linkedJob} />
+          <input name="job" required autocomplete="off" defaultValue=${linkedJob} />
         </label>
         <button>Find job</button>
       </form>
       ${mayAct && html`
-        <form class="filter" onSubmit=${(/** @type {Submit} */ event) => eraseEverywhere({ q: submitted(event).person.trim() })}>
-          <label>Person<input name="person" required pattern=".*\\S.*" placeholder="Tag, key or payload value" autocomplete="off" /></label>
+        <form class="filter" onSubmit=${(/** @type {Submit} */ event) => eraseEverywhere({ q: submitted(event).person })}>
+          <label>Person<input name="person" required placeholder="Tag, key or payload value" autocomplete="off" /></label>
           <button class="danger">Erase data…</button>
         </form>`}
     </div>

@@ -91,7 +91,8 @@ public final class BulkPreparation {
 	}
 
 	static ExtendedDescriptor describe(BulkProgress count) {
-		return new ExtendedDescriptor(BulkProgressDescriptor.of(count));
+		return new ExtendedDescriptor(BulkProgressDescriptor.of(count)).with("lookalikes", count.lookalikes())
+			.with("lookalikeJobs", count.lookalikeJobs().items());
 	}
 
 }

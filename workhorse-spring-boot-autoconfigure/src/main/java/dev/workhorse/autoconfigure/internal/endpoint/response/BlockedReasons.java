@@ -4,10 +4,13 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 
 import dev.workhorse.autoconfigure.internal.endpoint.route.ValueMasker;
 import dev.workhorse.internal.view.OperatorJobs;
+import dev.workhorse.internal.view.ReachedLimit;
 import dev.workhorse.operations.JobHold;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +45,19 @@ public final class BlockedReasons {
 			.map((reason) -> new BlockedReason(reason.kind(), reason.queue(), reason.name(),
 					masker.maskEventFilter(reason.filter()), masker.maskText("concurrencyKey", reason.concurrencyKey()),
 					reason.limit(), reason.jobId(), reason.until(), reason.count(), reason.isCapped(), reason.total(),
-					reason.isGroup()))
+					reason.isGroup(), describe(ReachedLimit.of(reason))))
 			.toList();
+	}
+
+	private static @Nullable Map<String, String> describe(@Nullable ReachedLimit limit) {
+		if (limit == null) {
+			return null;
+		}
+		Map<String, String> members = new TreeMap<>();
+		Optional.ofNullable(limit.period()).ifPresent((period) -> members.put("period", period.toString()));
+		Optional.ofNullable(limit.overriddenBy()).ifPresent((by) -> members.put("overriddenBy", by));
+		Optional.ofNullable(limit.overriddenUntil()).ifPresent((end) -> members.put("overriddenUntil", end.toString()));
+		return (members.isEmpty()) ? null : members;
 	}
 
 	/**
@@ -64,10 +78,12 @@ public final class BlockedReasons {
 	 * @param capped whether the count is a lower bound
 	 * @param total the number of all prerequisites, finished or not
 	 * @param group whether the prerequisites are members of a group
+	 * @param page the period of a rate, and who has overridden a limit until when
 	 */
 	public record BlockedReason(String kind, @Nullable String queue, @Nullable String name, @Nullable Object filter,
 			@Nullable Object concurrencyKey, @Nullable Integer limit, @Nullable UUID jobId, @Nullable Instant until,
-			@Nullable Long count, boolean capped, @Nullable Long total, boolean group) {
+			@Nullable Long count, boolean capped, @Nullable Long total, boolean group,
+			@Nullable Map<String, String> page) {
 	}
 
 }

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import dev.workhorse.autoconfigure.internal.time.TimeText;
 import dev.workhorse.internal.api.Bounds;
 
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.convert.ApplicationConversionService;
 import org.springframework.core.convert.ConversionException;
 
@@ -40,6 +41,21 @@ public record Parameter<T>(String name, Function<String, T> parser, JsonShape sh
 				throw Refusal.of(name, "needs a unit, as in 30s or 1m");
 			}
 			return Bounds.duration(name, text);
+		});
+	}
+
+	/**
+	 * Declare a whole number. The bounds are for the refusal of other text; the operation
+	 * checks the number itself.
+	 */
+	public static Parameter<Integer> wholeNumber(String name, int least, int most) {
+		return parsed(name, (text) -> {
+			try {
+				return convert(name, text, Integer.class);
+			}
+			catch (InvalidEndpointRequestException ex) {
+				throw Refusal.of(name, "must be a whole number from %d to %d".formatted(least, most));
+			}
 		});
 	}
 

@@ -3,6 +3,8 @@ package dev.workhorse.autoconfigure.internal.endpoint.route;
 import java.time.Instant;
 import java.util.UUID;
 
+import dev.workhorse.internal.api.Bounds;
+
 /**
  * The request parameters that several groups of routes share.
  */
@@ -29,7 +31,8 @@ public final class Parameters {
 	public static final Parameter<String> PAGE_CURSOR = Parameter.text("after");
 
 	/** The page size. */
-	public static final Parameter<Integer> PAGE_SIZE = Parameter.of("size", Integer.class).allowingEmpty();
+	public static final Parameter<Integer> PAGE_SIZE = Parameter.wholeNumber("size", 1, Bounds.MAX_PAGE)
+		.allowingEmpty();
 
 	/** Selects by queue. */
 	public static final Parameter<String> QUEUE = Parameter.text("queue").asFilter();
