@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueRequest;
+import dev.workhorse.internal.view.ReachedLimit;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.operations.JobHold;
 import dev.workhorse.operations.KeyLimit;
@@ -100,11 +101,14 @@ class TwoKeyRatesIntegrationTests extends AbstractSteppedWorkersTests {
 		Instant first = database.clock().now();
 		claim(worker, "default");
 		assertHold(last, 1, first.plus(SECOND));
+		assertThat(limitOf(last)).extracting(ReachedLimit::period, ReachedLimit::overriddenBy)
+			.containsExactly(SECOND, "ada");
 		database.clock().advance(TWO_SECONDS);
 		claim(worker, "default");
 		assertHold(last, 2, first.plus(DAY));
 		database.clock().advance(TWO_SECONDS);
 		assertHold(last, 2, first.plus(DAY));
+		assertThat(limitOf(last)).isEqualTo(new ReachedLimit(DAY, null, null));
 	}
 
 	@Test
@@ -124,6 +128,10 @@ class TwoKeyRatesIntegrationTests extends AbstractSteppedWorkersTests {
 			database.clock().advance(TWO_SECONDS);
 			assertThat(claimByKey(worker)).isEqualTo(Map.of("acme", 1L));
 		}
+	}
+
+	private ReachedLimit limitOf(UUID job) {
+		return ReachedLimit.of(this.jobs.holds(List.of(job)).get(job).get(0));
 	}
 
 	private void assertHold(UUID job, int limit, Instant until) {
