@@ -85,9 +85,13 @@ class StoredJobsGrowthIntegrationTests extends AbstractGrowthTests {
 				update workhorse.job
 				set key_hash = sha256(uuid_send(id)), key_mode = 'dedupe', key_preview = 'key', key_length = 3
 				where type = 'succeeded'""");
+		// Maintenance has already stored when the dead letters were dismissed, which it
+		// does once for each.
 		sql("""
-				insert into workhorse.job_outcome (job_id, state, attempt, finished_at, dismissed)
-				select id, type, 1, clock_timestamp(), type = 'failed' from workhorse.job where type <> 'scheduled'""");
+				insert into workhorse.job_outcome (job_id, state, attempt, finished_at, dismissed, closed_at)
+				select id, type, 1, clock_timestamp(), type = 'failed', case when type = 'failed' then clock_timestamp() end
+				from workhorse.job
+				where type <> 'scheduled'""");
 		sql("""
 				insert into workhorse.job_run (job_id, queue, type, state, priority, run_at)
 				select id, queue, type, type, 0, created_at + interval '9 days' from workhorse.job where type = 'scheduled'""");
