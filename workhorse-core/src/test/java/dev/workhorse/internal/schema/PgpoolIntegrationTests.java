@@ -65,6 +65,17 @@ class PgpoolIntegrationTests {
 	}
 
 	@Test
+	void portShowsThePoolerIfThePrimaryIsItsLastBackend(@TempDir Path directory) throws IOException {
+		try (Pgpool pgpool = new Pgpool(directory, this.standby.server(), this.primary.server(),
+				"load_balance_mode = off")) {
+			DataSource pooled = new DriverManagerDataSource(pgpool.jdbcUrl(this.primary.server().jdbcUrl()));
+			// Pgpool-II uses its first backend until it has found the primary.
+			Polling.await("equal process ids").until(() -> new JdbcTemplate(pooled).execute(Backend::isDirect));
+			assertThatExceptionOfType(SchemaException.class).isThrownBy(() -> PgpoolCheck.refuseIfUnsafe(pooled));
+		}
+	}
+
+	@Test
 	void sessionThatIsOlderThanItsClientShowsThePooler(@TempDir Path directory) throws IOException {
 		try (Pgpool pgpool = start(directory, "num_init_children = 1\nload_balance_mode = off")) {
 			// Pgpool-II reuses no session of the database postgres.
@@ -74,6 +85,12 @@ class PgpoolIntegrationTests {
 				.until(() -> jdbc(this.standby.server().jdbcUrl("shop")).queryForObject("select true", Boolean.class));
 			DataSource pooled = new DriverManagerDataSource(pgpool.jdbcUrl(this.primary.server().jdbcUrl("shop")));
 			assertThat(new JdbcTemplate(pooled).execute(Backend::isDirect)).as("by the process id").isTrue();
+			// Without replication, the port proves nothing.
+			new JdbcTemplate(new DriverManagerDataSource(this.standby.server().jdbcUrl()))
+				.execute("select pg_promote()");
+			Polling.await("the end of replication")
+				.until(() -> this.direct.queryForList("select 1 from pg_stat_replication").isEmpty());
+			PgpoolCheck.refuseIfUnsafe(pooled, Duration.ofDays(1));
 			assertThatExceptionOfType(SchemaException.class)
 				.isThrownBy(() -> PgpoolCheck.refuseIfUnsafe(pooled, Duration.ZERO));
 		}
