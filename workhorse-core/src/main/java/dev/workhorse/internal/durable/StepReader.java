@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.UUID;
 
 import dev.workhorse.handler.LeaseLostException;
+import dev.workhorse.internal.sql.OnStandbyException;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.dao.TransientDataAccessResourceException;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 import org.springframework.jdbc.core.namedparam.SqlParameterSource;
@@ -54,7 +54,7 @@ final class StepReader {
 	private <T> List<T> read(SqlStatement statement, SqlParameterSource values, RowMapper<T> mapper) {
 		RowMapper<T> onPrimary = (row, index) -> {
 			if ("standby".equals(row.getString("kind"))) {
-				throw new OnStandbyException();
+				throw new OnStandbyException("read the job's steps");
 			}
 			return mapper.mapRow(row, index);
 		};
@@ -66,19 +66,6 @@ final class StepReader {
 			// server. The worker's connections have claimed the job on the primary.
 			return this.workerJdbc.query(statement, values, onPrimary);
 		}
-	}
-
-	/**
-	 * Thrown instead of returning steps that may be out of date.
-	 */
-	@SuppressWarnings("serial")
-	private static final class OnStandbyException extends TransientDataAccessResourceException {
-
-		OnStandbyException() {
-			super("Cannot read the job's steps, because the connection leads to a standby; "
-					+ "add targetServerType=primary to the JDBC URL");
-		}
-
 	}
 
 }

@@ -72,13 +72,27 @@ class DemotedPoolIntegrationTests {
 		}
 	}
 
+	@Test
+	void failureOfATransactionalJobNamesTheStandby() {
+		HandlerDefinition handler = addsAnEffectInEachAttempt(1).inTransaction().maxAttempts(1);
+		assertThat(runAfterSwitchover(this.address.jdbcUrl(url(primary)), handler)).startsWith("failed")
+			.contains("targetServerType=primary");
+		assertThat(this.calls).isEmpty();
+	}
+
 	private void assertThatEffectsRunOnce(String applicationUrl, int bytes) {
+		assertThat(runAfterSwitchover(applicationUrl, addsAnEffectInEachAttempt(bytes))).isEqualTo("succeeded");
+		assertThat(this.calls).containsExactly(1, 2, 3, 4, 5, 6, 7, 8, 9, 10);
+	}
+
+	/** Return the job's state and error. */
+	private String runAfterSwitchover(String applicationUrl, HandlerDefinition handler) {
 		JdbcTemplate application = new JdbcTemplate(connect(applicationUrl));
 		awaitRole(application, false);
 		Workhorse node = Workhorse.builder(application.getDataSource())
 			.workerDataSource(connect(url(primary)))
 			.codec(CoreDatabase.CODEC)
-			.handler(addsAnEffectInEachAttempt(bytes))
+			.handler(handler)
 			.build();
 		try {
 			node.start();
@@ -87,11 +101,11 @@ class DemotedPoolIntegrationTests {
 			awaitRole(application, true);
 			UUID job = Workhorse.builder(connect(url(primary))).build().queue().enqueue("book", "order");
 			JdbcTemplate direct = new JdbcTemplate(connect(url(primary)));
-			assertThat(Polling.await("the job's end")
-				.until(() -> direct.queryForList("select state from workhorse.job_outcome where job_id = ?",
-						String.class, job), (states) -> !states.isEmpty()))
-				.containsExactly("succeeded");
-			assertThat(this.calls).containsExactly(1, 2, 3, 4, 5, 6, 7, 8, 9, 10);
+			return Polling.await("the job's end")
+				.until(() -> direct.queryForList(
+						"select concat(state, error) from workhorse.job_outcome where job_id = ?", String.class, job),
+						(ends) -> !ends.isEmpty())
+				.get(0);
 		}
 		finally {
 			node.stop(Duration.ZERO);

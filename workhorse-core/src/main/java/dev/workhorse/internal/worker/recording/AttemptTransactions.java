@@ -12,6 +12,7 @@ import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.setup.SetupWarning;
 import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.internal.sql.DatabaseFailure;
+import dev.workhorse.internal.sql.OnStandbyException;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.BoundTransactions;
@@ -58,10 +59,12 @@ public final class AttemptTransactions {
 	 */
 	public void tagHandlerTransaction(Lease lease) {
 		BoundTransactions.recordUseOf(this.jdbc);
-		if (!this.jdbc.queryOne(BEGIN_HANDLER_TRANSACTION, lease.values(),
-				(row, index) -> row.getBoolean("has_lease"))) {
-			throw new LeaseLostException("Starting the handler");
-		}
+		this.jdbc.forEachRow(BEGIN_HANDLER_TRANSACTION, lease.values(), (row) -> {
+			if (!row.getBoolean("has_lease")) {
+				throw (row.getBoolean("on_standby")) ? new OnStandbyException("start a transactional handler")
+						: new LeaseLostException("Starting the handler");
+			}
+		});
 	}
 
 	/**
