@@ -3,7 +3,7 @@ package dev.workhorse.internal.json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What reading one form of JSON back has shown.
+ * The result of reading one form of JSON back.
  *
  * @param fidelity how well the form carries the value
  * @param member the class and name of a member that changes, {@code null} for none

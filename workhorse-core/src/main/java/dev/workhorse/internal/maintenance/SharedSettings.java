@@ -189,7 +189,7 @@ public final class SharedSettings {
 	}
 
 	/**
-	 * What this node has set, and what its worker has not.
+	 * The settings of this node, and those that its worker lacks.
 	 *
 	 * @param settings the rows to store
 	 * @param unorderedQueues the queues that it works on without order

@@ -7,7 +7,7 @@ import dev.workhorse.operations.JobHold;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the page says about a limit that blocks a job, beyond its {@link JobHold}.
+ * The page's details of a limit that blocks a job, beyond its {@link JobHold}.
  *
  * @param period the period of a rate
  * @param overriddenBy who has overridden the limit of the job's key

@@ -50,7 +50,7 @@ export function JobActions({ found, picked, clear }) {
   const scope = selects ? { ...criteria, ids: picked.map(({ id }) => id).join(',') } : criteria;
   // An erasure does not accept a search in errors or by a job's key, and selected rows are identified by their ids.
   const erased = without(scope, 'keyOf', ...(scope.onlyInErrors ? ['q', 'onlyInErrors'] : []));
-  // Whoever selects a row means that job, even if its text is only similar.
+  // A selected row means that job, even if its text is only similar.
   const changed = selects ? without(scope, 'q', 'onlyInErrors') : scope;
   const scopeOf = (/** @type {string} */ action) => (action === 'erase' ? erased : changed);
   const types = [...new Set((selects ? picked : found.items).map(({ type }) => type))];
