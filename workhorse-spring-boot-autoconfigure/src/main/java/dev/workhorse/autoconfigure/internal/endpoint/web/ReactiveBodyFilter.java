@@ -1,5 +1,6 @@
 package dev.workhorse.autoconfigure.internal.endpoint.web;
 
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -106,7 +107,7 @@ final class ReactiveBodyFilter implements WebFilter {
 			public MultiValueMap<String, String> getQueryParams() {
 				MultiValueMap<String, String> parameters = new LinkedMultiValueMap<>();
 				parameters.addAll(super.getQueryParams());
-				parameters.addAll(SearchHeaders.asParameters(getHeaders()::getOrEmpty));
+				parameters.addAll(SearchHeaders.asParameters((name) -> valuesOf(getHeaders(), name)));
 				return parameters;
 			}
 
@@ -116,6 +117,15 @@ final class ReactiveBodyFilter implements WebFilter {
 						: Flux.empty();
 			}
 		}).build();
+	}
+
+	// HttpHeaders.get has another signature in Spring 6.2 than in 7.
+	private static List<String> valuesOf(HttpHeaders headers, String name) {
+		return headers.headerSet()
+			.stream()
+			.filter((header) -> header.getKey().equalsIgnoreCase(name))
+			.flatMap((header) -> header.getValue().stream())
+			.toList();
 	}
 
 	private static Mono<Void> refuse(ServerWebExchange exchange, Refusal refusal) {
