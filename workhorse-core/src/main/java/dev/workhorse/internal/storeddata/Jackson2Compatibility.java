@@ -92,14 +92,22 @@ public final class Jackson2Compatibility extends BeanDeserializerModifier {
 	 * Return a copy of a mapper that writes values as Jackson 3 does by default.
 	 */
 	public ObjectMapper writingLikeJackson3(ObjectMapper mapper) {
+		ObjectMapper copy = writingLikeJackson3ExceptMonths(mapper);
+		return (this.monthsAreNames)
+				? copy.registerModule(
+						new SimpleModule("workhorse-jackson3-months").addSerializer(Month.class, new MonthWriter()))
+				: copy;
+	}
+
+	/**
+	 * Return such a copy for the fuller forms, in which both Jacksons name months.
+	 */
+	public static ObjectMapper writingLikeJackson3ExceptMonths(ObjectMapper mapper) {
 		SimpleModule writers = new SimpleModule("workhorse-jackson3-writers")
 			.addSerializer(Year.class, serializerWritingAs(Year::getValue))
 			.addSerializer(Locale.class,
 					serializerWritingAs((locale) -> locale.equals(Locale.ROOT) ? "" : locale.toLanguageTag()))
 			.addSerializer(java.sql.Date.class, DateSerializer.instance);
-		if (this.monthsAreNames) {
-			writers.addSerializer(Month.class, new MonthWriter());
-		}
 		ObjectMapper copy = mapper.copy().enable(SerializationFeature.WRITE_ENUMS_USING_TO_STRING);
 		if (copy.getDateFormat() instanceof StdDateFormat) {
 			DateFormat withZ = new SimpleDateFormat("yyyy-MM-dd'T'HH:mm:ss.SSSXXX", Locale.ROOT);

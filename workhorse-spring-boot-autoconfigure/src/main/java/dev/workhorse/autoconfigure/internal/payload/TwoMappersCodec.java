@@ -3,8 +3,8 @@ package dev.workhorse.autoconfigure.internal.payload;
 import java.io.IOException;
 import java.io.Writer;
 import java.lang.reflect.Type;
-import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -69,7 +69,7 @@ public final class TwoMappersCodec implements PayloadCodec {
 
 	@Override
 	public List<String> writeEquivalents(Object value) {
-		List<String> forms = new ArrayList<>(writingCodec().codec().writeEquivalents(value));
+		Set<String> forms = new LinkedHashSet<>(writingCodec().codec().writeEquivalents(value));
 		try {
 			// These JSON texts are used to recognize a repeated request. Also include
 			// those of the other Jackson version, but only if it writes at least as many
@@ -85,7 +85,7 @@ public final class TwoMappersCodec implements PayloadCodec {
 			// value, it cannot have stored an equal payload that would need to be
 			// recognized.
 		}
-		return forms;
+		return List.copyOf(forms);
 	}
 
 	@Override

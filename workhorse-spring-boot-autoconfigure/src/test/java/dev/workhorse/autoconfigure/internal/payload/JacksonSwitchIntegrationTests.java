@@ -1,15 +1,24 @@
 package dev.workhorse.autoconfigure.internal.payload;
 
 import java.math.BigDecimal;
+import java.sql.Timestamp;
 import java.time.Instant;
+import java.time.Month;
+import java.time.Year;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueOutcome;
@@ -91,6 +100,25 @@ class JacksonSwitchIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 2, 3 })
+	void requestStoredInAFullerFormIsReplayedWithTheOtherJackson(int first) {
+		Timestamp fine = Timestamp.from(Instant.parse("2030-01-02T03:04:05.123456Z"));
+		List<Object> payloads = List.of(new Monthly(Month.MARCH, Year.of(2030), Locale.US, new Date(0)),
+				new Sparse(List.of(), Locale.US, ChronoUnit.DAYS), new Stamped(fine, Year.of(2030)),
+				new Zoned(ZonedDateTime.parse("2030-01-02T03:04+01:00[Europe/Berlin]"), Locale.US));
+		Function<Object, EnqueueOptions> key = (payload) -> options(payload.getClass().getSimpleName(), "in" + first);
+		run(first, (queue) -> payloads.forEach((payload) -> queue.enqueue("type", payload, key.apply(payload))));
+		run(5 - first, (queue) -> {
+			assertThat(payloads).allSatisfy(
+					(payload) -> assertThat(queue.enqueueWithResult("type", payload, key.apply(payload)).outcome())
+						.isEqualTo(EnqueueOutcome.REPLAYED));
+			Monthly april = new Monthly(Month.APRIL, Year.of(2030), Locale.US, new Date(0));
+			assertThatExceptionOfType(EnqueueIdempotencyConflictException.class)
+				.isThrownBy(() -> queue.enqueue("type", april, key.apply(april)));
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 2, 3 })
 	void jobAcceptedWithOneJacksonRunsWithTheOther(int first) {
 		Order order = (Order) payloads().get(0);
 		UUID[] job = new UUID[1];
@@ -153,6 +181,23 @@ class JacksonSwitchIntegrationTests {
 
 	record Order(String number, BigDecimal amount, Instant at, Color color, Optional<String> note,
 			Optional<String> without, String nothing, Map<String, Object> map, List<List<Line>> lines) {
+
+	}
+
+	record Monthly(Month month, Year year, Locale locale, Date date) {
+
+	}
+
+	@JsonInclude(JsonInclude.Include.NON_EMPTY)
+	record Sparse(List<String> notes, Locale locale, ChronoUnit unit) {
+
+	}
+
+	record Stamped(Timestamp at, Year year) {
+
+	}
+
+	record Zoned(ZonedDateTime at, Locale locale) {
 
 	}
 
