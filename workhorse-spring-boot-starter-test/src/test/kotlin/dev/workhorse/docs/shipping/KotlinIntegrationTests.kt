@@ -84,8 +84,10 @@ class KotlinIntegrationTests @Autowired constructor(
 		class NotAnnotated(override val customer: String) : OnField()
 		open class OnGetter(@get:ConcurrencyKey open val customer: String = "inherited")
 		class Overriding(override val customer: String) : OnGetter()
-		val payloads = listOf(AnnotatedAgain("acme"), NotAnnotated("acme"), Overriding("acme"))
-		assertThat(payloads.map(PayloadType::concurrencyKey)).containsExactly("inherited", "inherited", "acme")
+		for (payload in listOf(AnnotatedAgain("acme"), NotAnnotated("acme"))) {
+			assertThatThrownBy { PayloadType.concurrencyKey(payload) }.hasMessageContaining("@get:")
+		}
+		assertThat(PayloadType.concurrencyKey(Overriding("acme"))).isEqualTo("acme")
 	}
 
 	@Test
