@@ -90,10 +90,12 @@ class KilledWorkerIntegrationTests {
 	private Map<Integer, Ending> killAndRecover(Map<Integer, Ending> trials) {
 		DataSource pool = database.dataSource();
 		AtomicReference<Queue> ownQueue = new AtomicReference<>();
+		// On the pool itself, the provider's writes would join the handler's transaction.
+		DataSource provider = new DelegatingDataSource(pool);
 		Workhorse survivor = Workhorse.builder(pool)
 			.workOn("default", 4)
 			.lease(Duration.ofSeconds(6))
-			.handlers(() -> all(new KilledHandlers(pool, pool, ownQueue::get)))
+			.handlers(() -> all(new KilledHandlers(pool, provider, ownQueue::get)))
 			.build();
 		survivor.prepareSchema();
 		ownQueue.set(survivor.queue());

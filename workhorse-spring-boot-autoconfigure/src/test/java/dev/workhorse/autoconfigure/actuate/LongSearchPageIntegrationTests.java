@@ -117,7 +117,7 @@ class LongSearchPageIntegrationTests {
 				"More jobs may match");
 		page.inspect("search-stopped");
 		browser.click("Cancel…");
-		browser.awaitText("Cancel 3 jobs?");
+		assertThat(browser.awaitText("Cancel 2 jobs?")).contains("This leaves out 1 job with a similar text");
 		browser.press("Escape", 27);
 		// Closing the dialog starts the search again.
 		allowStep(11);
