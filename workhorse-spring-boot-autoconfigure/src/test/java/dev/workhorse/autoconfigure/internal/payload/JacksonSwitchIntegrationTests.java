@@ -102,7 +102,7 @@ class JacksonSwitchIntegrationTests {
 	@ValueSource(ints = { 2, 3 })
 	void requestStoredInAFullerFormIsReplayedWithTheOtherJackson(int first) {
 		Timestamp fine = Timestamp.from(Instant.parse("2030-01-02T03:04:05.123456Z"));
-		List<Object> payloads = List.of(new Monthly(Month.MARCH, Year.of(2030), Locale.US, new Date(0)),
+		List<Object> payloads = List.of(new Monthly(Month.MARCH, Year.of(2030), Locale.US, Date.from(Instant.EPOCH)),
 				new Sparse(List.of(), Locale.US, ChronoUnit.DAYS), new Stamped(fine, Year.of(2030)),
 				new Zoned(ZonedDateTime.parse("2030-01-02T03:04+01:00[Europe/Berlin]"), Locale.US));
 		Function<Object, EnqueueOptions> key = (payload) -> options(payload.getClass().getSimpleName(), "in" + first);
@@ -111,7 +111,7 @@ class JacksonSwitchIntegrationTests {
 			assertThat(payloads).allSatisfy(
 					(payload) -> assertThat(queue.enqueueWithResult("type", payload, key.apply(payload)).outcome())
 						.isEqualTo(EnqueueOutcome.REPLAYED));
-			Monthly april = new Monthly(Month.APRIL, Year.of(2030), Locale.US, new Date(0));
+			Monthly april = new Monthly(Month.APRIL, Year.of(2030), Locale.US, Date.from(Instant.EPOCH));
 			assertThatExceptionOfType(EnqueueIdempotencyConflictException.class)
 				.isThrownBy(() -> queue.enqueue("type", april, key.apply(april)));
 		});
