@@ -13,10 +13,12 @@ import java.util.function.Consumer;
 import javax.sql.DataSource;
 
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Polling;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 /**
  * Threads that ask for work of all kinds.
@@ -84,10 +86,30 @@ final class Callers {
 
 	private void call(Caller caller) {
 		while (this.running) {
-			int round = this.calls.getAndIncrement() / CALLS_IN_A_ROW;
-			this.traffic.get(round % this.traffic.size()).call(caller);
+			int turn = this.calls.getAndIncrement() / CALLS_IN_A_ROW;
+			this.traffic.get(turn % this.traffic.size()).call(caller);
 			LockSupport.parkNanos(this.pause.toNanos());
 		}
+	}
+
+	/**
+	 * Wait until each kind of traffic has had a whole turn. A count of requests does not
+	 * show that, because one call can make many.
+	 */
+	void awaitEachKind() {
+		awaitTurns(this.traffic.size());
+	}
+
+	/**
+	 * Wait for the end of the current turn, and of some more.
+	 */
+	void awaitTurns(int turns) {
+		int last = turn() + turns;
+		Polling.await("turns of traffic").until(this::turn, (turn) -> turn > last);
+	}
+
+	private int turn() {
+		return this.calls.get() / CALLS_IN_A_ROW;
 	}
 
 	void stop() throws InterruptedException {
@@ -125,8 +147,10 @@ final class Callers {
 		Evidence evidence = new Evidence(direct);
 		evidence.checkRuns();
 		this.traffic.forEach((each) -> each.check(evidence));
-		assertThat(evidence.violations()).as("broken promises").isEmpty();
-		assertThat(this.requests.unexpected()).as("exceptions that no fault explains").isEmpty();
+		assertSoftly((softly) -> {
+			softly.assertThat(evidence.violations()).as("broken promises").isEmpty();
+			softly.assertThat(this.requests.unexpected()).as("exceptions that no fault explains").isEmpty();
+		});
 	}
 
 }

@@ -94,6 +94,8 @@ class ChaosIntegrationTests {
 				callers.startSteady(WhileUnfinishedTraffic.class, Duration.ofMillis(400), steady, seed);
 				callers.startSteady(PausedTraffic.class, Duration.ofMillis(400), steady, seed);
 				callers.startSteady(BusyTraffic.class, Duration.ofMillis(100), steady, seed);
+				// later, an outage can take all calls of a kind
+				callers.awaitEachKind();
 				// races need no faults, but many requests
 				Polling.await("many requests").until(() -> callers.requests().count() > REQUESTS);
 				// under an old snapshot, no request claims its job

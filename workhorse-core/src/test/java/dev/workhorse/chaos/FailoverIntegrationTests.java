@@ -30,7 +30,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @Tag(Kind.PROCESS)
 class FailoverIntegrationTests {
 
-	private static final int REQUESTS = 1_000;
+	private static final int TURNS_PER_ROUND = 2;
 
 	private static final int JOBS_AFTERWARDS = 200;
 
@@ -65,13 +65,14 @@ class FailoverIntegrationTests {
 				List.of(one, two).forEach((node) -> node.awaitLine("working"));
 				Callers callers = new Callers(Traffic.all(), Duration.ofMillis(5));
 				callers.start(pool, 6, TestSeed.or(0) + round);
+				callers.awaitEachKind();
 				// each round interrupts other traffic
-				int requests = REQUESTS + 50 * round;
-				Polling.await("many requests").until(() -> callers.requests().count() > requests);
+				callers.awaitTurns(TURNS_PER_ROUND * round);
 				primary.kill();
 				int before = callers.requests().count();
 				standby.promote();
 				awaitWork(jdbc, "Failover %d after %d requests".formatted(round, before));
+				callers.awaitEachKind();
 				callers.stop();
 				Evidence.awaitEnd(jdbc);
 				Invariants.check(pool);
