@@ -14,11 +14,11 @@ import javax.sql.DataSource;
 
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
+import org.assertj.core.api.SoftAssertions;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 /**
  * Threads that ask for work of all kinds.
@@ -147,7 +147,7 @@ final class Callers {
 		Evidence evidence = new Evidence(direct);
 		evidence.checkRuns();
 		this.traffic.forEach((each) -> each.check(evidence));
-		assertSoftly((softly) -> {
+		SoftAssertions.assertSoftly((softly) -> {
 			softly.assertThat(evidence.violations()).as("broken promises").isEmpty();
 			softly.assertThat(this.requests.unexpected()).as("exceptions that no fault explains").isEmpty();
 		});
