@@ -2,11 +2,14 @@ package dev.workhorse.chaos;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobItem;
+
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Batch handlers whose items fail alone or together, with and without a transaction.
@@ -26,9 +29,8 @@ final class BatchTraffic implements Traffic {
 			having count(posting.job_id) <> 1
 			""";
 
-	private static final String ALWAYS_ALONE = """
-			select 'every call had one item'
-			where not exists (select from posting group by receipt having count(*) > 1)
+	private static final String SHARED_CALLS = """
+			select count(*) from (select from posting group by receipt having count(*) > 1) as shared
 			""";
 
 	@Override
@@ -68,11 +70,15 @@ final class BatchTraffic implements Traffic {
 	}
 
 	@Override
+	public Map<String, Integer> situations(JdbcTemplate jdbc, Requests requests) {
+		return Map.of("calls that jobs shared", jdbc.queryForObject(SHARED_CALLS, Integer.class));
+	}
+
+	@Override
 	public void check(Evidence evidence) {
 		evidence.checkRequests(PLAIN);
 		evidence.checkRequests(TRANSACTIONAL);
 		evidence.check("a transactional batch writes once for each item", NOT_ONCE, TRANSACTIONAL);
-		evidence.check("jobs share calls", ALWAYS_ALONE);
 	}
 
 }

@@ -131,7 +131,16 @@ final class Callers {
 		return situations;
 	}
 
-	List<String> missingSituations(JdbcTemplate jdbc) {
+	/**
+	 * Wait for the situations without which the checks would prove nothing.
+	 */
+	void awaitEachSituation(JdbcTemplate jdbc) {
+		Polling.await("each situation")
+			.ignoreExceptionsMatching(Outages::explain)
+			.until(() -> missingSituations(jdbc), List::isEmpty);
+	}
+
+	private List<String> missingSituations(JdbcTemplate jdbc) {
 		return situations(jdbc).entrySet()
 			.stream()
 			.filter((each) -> each.getValue() == 0)

@@ -116,9 +116,7 @@ class ChaosIntegrationTests {
 					.ignoreExceptionsMatching(Outages::explain)
 					.until(() -> switches.missingOf(ClaimSwitches.PER_KEY),
 							(missing) -> oldSnapshot || missing.isEmpty());
-				Polling.await("each situation")
-					.ignoreExceptionsMatching(Outages::explain)
-					.until(() -> callers.missingSituations(direct), List::isEmpty);
+				callers.awaitEachSituation(direct);
 				callers.stop();
 				Evidence.awaitEnd(direct);
 				faults.close();

@@ -3,6 +3,7 @@ package dev.workhorse.chaos;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -25,6 +26,8 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.Polling;
+
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * People whose jobs spread their name over steps, children and events. Some are erased
@@ -201,11 +204,15 @@ final class ErasureTraffic implements Traffic {
 	}
 
 	@Override
+	public Map<String, Integer> situations(JdbcTemplate jdbc, Requests requests) {
+		return Map.of("erased people", this.erased.size());
+	}
+
+	@Override
 	public void check(Evidence evidence) {
 		System.out.printf("Erased: %d people, %s after retention%n", this.erased.size(), this.erasedAfterRetention);
 		Object names = this.erased.stream().map((person) -> person.work().subject()).toArray(String[]::new);
 		Object answers = this.wrongAnswers.toArray(String[]::new);
-		evidence.check("somebody was erased", "select 'nobody' where ? = 0", this.erased.size());
 		evidence.check("erased data is in no table", DATA_LEFT, names);
 		evidence.check("no hash of erased data is inherited", ORIGINS_LEFT, names);
 		evidence.check("an erased job answers its repeats", "select unnest(cast(? as text[]))", answers);

@@ -65,6 +65,8 @@ class FailoverIntegrationTests {
 				List.of(one, two).forEach((node) -> node.awaitLine("working"));
 				Callers callers = new Callers(Traffic.all(), Duration.ofMillis(5));
 				callers.start(pool, 6, TestSeed.or(0) + round);
+				// a copy needs a dead letter of an earlier call
+				callers.startSteady(CopyTraffic.class, Duration.ofMillis(400), pool, TestSeed.or(0) + round);
 				callers.awaitEachKind();
 				// each round interrupts other traffic
 				callers.awaitTurns(TURNS_PER_ROUND * round);
@@ -73,8 +75,10 @@ class FailoverIntegrationTests {
 				standby.promote();
 				awaitWork(jdbc, "Failover %d after %d requests".formatted(round, before));
 				callers.awaitEachKind();
+				callers.awaitEachSituation(jdbc);
 				callers.stop();
 				Evidence.awaitEnd(jdbc);
+				System.out.println("Situations: " + callers.situations(jdbc));
 				Invariants.check(pool);
 				callers.requests().store(pool);
 				callers.check(pool);

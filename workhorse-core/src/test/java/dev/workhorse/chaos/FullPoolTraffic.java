@@ -25,8 +25,8 @@ import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.TestSeed;
 
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.linesOf;
 
 /**
@@ -190,6 +190,11 @@ final class FullPoolTraffic implements Traffic {
 	}
 
 	@Override
+	public Map<String, Integer> situations(JdbcTemplate jdbc, Requests requests) {
+		return Map.of("effects in a full pool", counts().getOrDefault("rush", 0L).intValue());
+	}
+
+	@Override
 	public void check(Evidence evidence) {
 		List.of(ONE_EFFECT, THREE_EFFECTS).forEach(evidence::checkRequests);
 		Object lines = lines().toArray(String[]::new);
@@ -198,7 +203,6 @@ final class FullPoolTraffic implements Traffic {
 		evidence.check("the only effect charges the order that commits, unless its attempt was broken",
 				ORDER_DOES_NOT_EXIST, lines);
 		evidence.check("each purchase commits one order", NOT_ONE_ORDER, ONE_EFFECT, THREE_EFFECTS);
-		assertThat(counts()).as("effects in a full pool").containsKey("rush");
 	}
 
 	/**

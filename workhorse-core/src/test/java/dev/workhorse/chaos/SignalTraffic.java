@@ -19,7 +19,7 @@ import dev.workhorse.testsupport.Polling;
 import dev.workhorse.workflow.SignalOptions;
 import dev.workhorse.workflow.SignalRefusedException;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Jobs that wait for two keyed signals from a job that may run many times, and callers
@@ -79,10 +79,14 @@ final class SignalTraffic implements Traffic {
 	}
 
 	@Override
+	public Map<String, Integer> situations(JdbcTemplate jdbc, Requests requests) {
+		return Map.of("awaited jobs", this.awaited.size());
+	}
+
+	@Override
 	public void check(Evidence evidence) {
 		evidence.checkRequests(RECEIVER);
 		UUID[] jobs = this.awaited.keySet().toArray(UUID[]::new);
-		assertThat(jobs).as("awaited jobs").isNotEmpty();
 		Polling.await("end of all waits").until(() -> this.awaited.values().stream().allMatch(Future::isDone));
 		String[] results = Stream.of(jobs)
 			.map((job) -> this.awaited.get(job).exceptionally(Throwable::toString).join())
