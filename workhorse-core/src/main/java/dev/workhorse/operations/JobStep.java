@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
  * durable handler stores these steps, so that it can resume after a wait or a crash.
  *
  * @param name the name of the step
- * @param kind {@code checkpoint}, {@code child}, {@code sleep}, {@code event} or
- * {@code signal}
- * @param state {@code done}, {@code waiting}, {@code timed-out}, or {@code abandoned} if
- * the job ended first; for a child the state of its job
+ * @param kind {@code checkpoint}, {@code child}, {@code sleep}, {@code event},
+ * {@code signal} or {@code question}
+ * @param state {@code done}, {@code waiting}, {@code timed-out}, {@code abandoned} if the
+ * job ended first, or {@code failed} if its work threw and the handler went on, so that
+ * the name may be listed again; for a child the state of its job
  * @param at when it was done or began
  * @param until when a wait times out, {@code null} for no limit
  * @param jobId the child, {@code null} for other steps

@@ -10,6 +10,7 @@ import java.util.function.IntSupplier;
 
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.RetryLaterException;
+import dev.workhorse.handler.StepMismatchException;
 import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.view.ListedPause;
 import dev.workhorse.operations.Audit;
@@ -84,6 +85,10 @@ final class ManualJobRunner {
 					.ifPresent(this.differenceReporter::report);
 				warnOfUnreadSignals(run);
 				check.accept(run);
+				if (isHeld(run)) {
+					// Only other code ends a hold, and none is deployed during this call.
+					this.stores.current().postponeBeyond(run.jobId(), end);
+				}
 				runs++;
 				if (runs >= MAX_RUNS_PER_CALL) {
 					throw new IllegalStateException("Jobs are still due after %,d of them have run; the last one was %s"
@@ -98,6 +103,14 @@ final class ManualJobRunner {
 				return runs;
 			}
 		}
+	}
+
+	/**
+	 * Whether the job was postponed because its handler does not match its stored steps.
+	 */
+	static boolean isHeld(JobRun run) {
+		Throwable error = run.error();
+		return error instanceof RetryLaterException && error.getCause() instanceof StepMismatchException;
 	}
 
 	// Warns about signals that were sent to a job, but that it never read before it
@@ -141,7 +154,7 @@ final class ManualJobRunner {
 			JobRun run = runNow(jobId);
 			warnOfUnreadSignals(run);
 			check.accept(run);
-			boolean failed = run.error() != null && !(run.error() instanceof RetryLaterException);
+			boolean failed = isHeld(run) || (run.error() != null && !(run.error() instanceof RetryLaterException));
 			if (!failed && details(jobId).finishedAt() == null) {
 				this.differenceReporter.report(
 						"The handler of '%s' stopped to sleep, wait or retry later, and the rest of it did not run; enqueue the job and call advance(duration)"

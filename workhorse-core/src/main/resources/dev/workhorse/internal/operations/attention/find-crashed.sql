@@ -16,7 +16,10 @@ from (
         and (select true from workhorse.worker where id = run.worker and alive_until > workhorse.clock()) is null
     )
     and (
-      select true from workhorse.checkpoint where job_id = run.job_id and stored_at >= run.started_at limit 1
+      select true
+      from workhorse.checkpoint
+      where job_id = run.job_id and stored_at >= run.started_at and failure_of is null
+      limit 1
     ) is null
   union all
   select job_id, queue, type

@@ -1,18 +1,23 @@
 -- Lists the first :max_rows steps of a job in order, or with :latest the last ones: its checkpoints, children and
--- waits, each with its state.
+-- waits, each with its state. A stored failure is listed under the name of its step, as failed.
 -- Locks: none.
 -- Indexes: checkpoint_pk, job_wait_pk, job_run_pk, job_outcome_pk.
 with step as (
   select
-    seq, name, case when child_id is null then 'checkpoint' else 'child' end as kind,
-    case when child_id is null then 'done' end as state, stored_at as at, cast(null as timestamptz) as until, child_id
+    seq, coalesce(failure_of, name) as name, case when child_id is null then 'checkpoint' else 'child' end as kind,
+    case when failure_of is not null then 'failed' when child_id is null then 'done' end as state, stored_at as at,
+    cast(null as timestamptz) as until, child_id
   from workhorse.checkpoint
   where job_id = :id
     and (:with_children or child_id is null)
   union all
   select
     job_wait.seq, job_wait.name,
-    case when workhorse.signal_name(job_wait.event) is not null then 'signal' else job_wait.kind end,
+    case
+      when job_wait.question_id is not null then 'question'
+      when workhorse.signal_name(job_wait.event) is not null then 'signal'
+      else job_wait.kind
+    end,
     case
       when job_wait.event_id is not null then 'done'
       when job_wait.kind = 'event' and job_wait.ended_at is not null then 'timed-out'

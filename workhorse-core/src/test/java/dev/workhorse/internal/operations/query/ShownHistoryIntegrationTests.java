@@ -19,6 +19,7 @@ import dev.workhorse.handler.HandlerRetention;
 import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.ChildJob;
+import dev.workhorse.operations.JobSpan;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.JobStep;
 import dev.workhorse.operations.LiveKey;
@@ -92,6 +93,36 @@ class ShownHistoryIntegrationTests extends AbstractStoreTests {
 		assertThat(kinds(this.jobs.timeline(job))).containsOnlyOnce("signal", "cancelled");
 		apply(BulkAction.erase(), job);
 		assertThat(kinds(this.jobs.timeline(job))).containsExactly("accepted", "cancelled", "erased");
+	}
+
+	@Test
+	void storedFailureIsShownUnderTheNameOfItsStep() {
+		handle("pay", (text, job) -> job.checkpoint("internal", String.class, () -> text));
+		UUID job = enqueueAndRun("pay");
+		database.jdbc().update("update workhorse.checkpoint set failure_of = 'charge'");
+		assertThat(this.jobs.steps(job)).extracting(JobStep::name, JobStep::state)
+			.containsExactly(tuple("charge", "failed"));
+		assertThat(this.jobs.timeline(job)).extracting(TimelineEntry::kind, TimelineEntry::reason)
+			.containsExactly(tuple("accepted", null), tuple("step-failed", "charge"), tuple("succeeded", null));
+		assertThat(this.jobs.diagnose(job).orElseThrow().spans().items())
+			.filteredOn((span) -> span.kind().equals("step"))
+			.extracting(JobSpan::name, JobSpan::ending)
+			.containsExactly(tuple("charge", "failed"));
+	}
+
+	@Test
+	void questionAndItsAnswerAreShownUnderTheNameOfTheirStep() {
+		UUID job = enqueueAndRun("listen");
+		this.workflows.signal(job, "other", "yes");
+		UUID question = UUID.randomUUID();
+		String signal = "workhorse.signal/%s/question/%s".formatted(job, question);
+		database.jdbc()
+			.update("update workhorse.job_wait set name = 'refund', question_id = ?, event = ?", question, signal);
+		database.jdbc().update("update workhorse.event set name = ?", signal);
+		assertThat(this.jobs.steps(job)).extracting(JobStep::name, JobStep::kind)
+			.containsExactly(tuple("refund", "question"));
+		assertThat(this.jobs.timeline(job)).extracting(TimelineEntry::kind, TimelineEntry::reason)
+			.containsExactly(tuple("accepted", null), tuple("question", "refund"), tuple("answer", "refund"));
 	}
 
 	@Test
