@@ -30,8 +30,8 @@ public final class SignalOptions {
 	}
 
 	/**
-	 * Return the default options. They have no idempotency key, so every call sends a new
-	 * signal.
+	 * Return the default options. They have no idempotency key, so a job accepts only one
+	 * such signal for each name, and refuses a second.
 	 * @return the options
 	 */
 	public static SignalOptions defaults() {

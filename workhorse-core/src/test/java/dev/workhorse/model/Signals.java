@@ -9,8 +9,8 @@ import dev.workhorse.workflow.SignalOptions;
 import dev.workhorse.workflow.SignalRefusedException;
 
 /**
- * Signals: a live job keeps every one, the first that came in time ends its wait, and a
- * key answers for as long as the job is stored.
+ * Signals: a live job keeps every one but a second without a key, the first that came in
+ * time ends its wait, and a key answers for as long as the job is stored.
  */
 final class Signals {
 
@@ -61,6 +61,9 @@ final class Signals {
 		private String expected(Job job) {
 			if (job.state == Job.State.REMOVED) {
 				return "UNKNOWN_JOB";
+			}
+			if (!this.withKey && job.isLive() && job.signals.stream().anyMatch((earlier) -> !earlier.withKey())) {
+				return "ALREADY_SENT";
 			}
 			return job.signals.stream()
 				.filter((earlier) -> earlier.withKey() && this.withKey)

@@ -1,6 +1,7 @@
 package dev.workhorse.internal.view;
 
 import java.time.Instant;
+import java.util.UUID;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,9 +13,15 @@ public interface SentSignal {
 
 	/**
 	 * Return the name of the signal.
-	 * @return the name
+	 * @return the name; for an answer, that of the step that asked
 	 */
 	String signal();
+
+	/**
+	 * Return the question that the signal answers.
+	 * @return its id, or {@code null} if the signal is no answer
+	 */
+	@Nullable UUID questionId();
 
 	/**
 	 * Return when the signal was sent.

@@ -23,6 +23,7 @@ import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.Page;
 import dev.workhorse.workflow.GroupProgress;
 import dev.workhorse.workflow.LinkedJob;
+import dev.workhorse.workflow.Question;
 import dev.workhorse.workflow.SignalOptions;
 import dev.workhorse.workflow.SignalOutcome;
 import dev.workhorse.workflow.SignalWait;
@@ -39,6 +40,8 @@ public final class PostgresWorkflows implements OperatorWorkflows {
 
 	private final PostgresSignals signals;
 
+	private final PostgresQuestions questions;
+
 	private final LinkQueries links;
 
 	private final GroupServices groups;
@@ -50,10 +53,11 @@ public final class PostgresWorkflows implements OperatorWorkflows {
 
 	private final WorkflowGraphs graphs;
 
-	public PostgresWorkflows(JobResults results, PostgresSignals signals, LinkQueries links, GroupServices groups,
-			OpenWorkflows open, WorkflowGraphs graphs) {
+	public PostgresWorkflows(JobResults results, PostgresSignals signals, PostgresQuestions questions,
+			LinkQueries links, GroupServices groups, OpenWorkflows open, WorkflowGraphs graphs) {
 		this.results = results;
 		this.signals = signals;
+		this.questions = questions;
 		this.links = links;
 		this.groups = groups;
 		this.openWorkflows = open;
@@ -68,6 +72,16 @@ public final class PostgresWorkflows implements OperatorWorkflows {
 	@Override
 	public <T> CompletableFuture<@Nullable T> awaitAsync(UUID jobId, Class<T> type, Duration timeout) {
 		return this.results.awaitAsync(jobId, type, timeout);
+	}
+
+	@Override
+	public Optional<Question> question(UUID jobId) {
+		return this.questions.findOpen(jobId);
+	}
+
+	@Override
+	public SignalOutcome answer(UUID questionId, @Nullable Object answer, Audit audit) {
+		return this.questions.answer(questionId, answer, audit);
 	}
 
 	@Override

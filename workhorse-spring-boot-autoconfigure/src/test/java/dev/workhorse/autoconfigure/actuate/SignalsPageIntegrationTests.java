@@ -267,6 +267,15 @@ class SignalsPageIntegrationTests {
 	}
 
 	@Test
+	void repeatedRequestWithoutAKeyDoesNotAnswerTheNextStep() throws Exception {
+		UUID job = page.bean(Queue.class).enqueue("expense.approve", 1);
+		assertThat(post(job, "'payload': {'amount': 1}")).contains("accepted");
+		awaitStep(job, "finance");
+		assertThat(post(job, "'payload': {'amount': 1}")).contains("already-sent");
+		assertThat(this.workflows.sentSignals(job, null, 10).items()).hasSize(1);
+	}
+
+	@Test
 	void wordWithoutQuotesAnswersAnAwaitedEnum() throws Exception {
 		UUID posted = ask("verdict");
 		assertThat(post(posted, "'payload': 'MAYBE'")).startsWith("400").contains("APPROVED", "REJECTED");

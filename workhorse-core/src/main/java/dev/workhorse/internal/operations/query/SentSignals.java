@@ -38,9 +38,10 @@ public final class SentSignals {
 	}
 
 	private static ListedRow<SentSignal> read(ResultSet row) throws SQLException {
-		SentSignal signal = new StoredSignal(row.getString("signal"), SqlValues.instant(row, "emitted_at"),
-				row.getString("by"), row.getString("reason"), row.getString("payload"), row.getString("step"),
-				row.getBoolean("discarded"), row.getString("discard_message"));
+		SentSignal signal = new StoredSignal(row.getString("signal"), row.getObject("question_id", UUID.class),
+				SqlValues.instant(row, "emitted_at"), row.getString("by"), row.getString("reason"),
+				row.getString("payload"), row.getString("step"), row.getBoolean("discarded"),
+				row.getString("discard_message"));
 		return ListedRow.of(row, signal, signal.at(), row.getObject("id", UUID.class));
 	}
 
@@ -51,8 +52,9 @@ public final class SentSignals {
 	private record Row(ListedRow<SentSignal> signal, boolean fillsPage) {
 	}
 
-	private record StoredSignal(String signal, Instant at, @Nullable String by, @Nullable String reason, String payload,
-			@Nullable String step, boolean isDiscarded, @Nullable String discardMessage) implements SentSignal {
+	private record StoredSignal(String signal, @Nullable UUID questionId, Instant at, @Nullable String by,
+			@Nullable String reason, String payload, @Nullable String step, boolean isDiscarded,
+			@Nullable String discardMessage) implements SentSignal {
 
 	}
 

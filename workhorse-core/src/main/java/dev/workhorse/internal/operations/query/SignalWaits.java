@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Finds the jobs that wait for a signal.
+ * Finds the jobs that wait for a signal, or for the answer to a question.
  */
 public final class SignalWaits {
 
@@ -47,14 +47,15 @@ public final class SignalWaits {
 
 	private static SignalWait read(ResultSet row, int index) throws SQLException {
 		return new StoredWait(row.getObject("job_id", UUID.class), row.getString("queue"), row.getString("type"),
-				row.getString("step"), row.getString("signal"), SqlValues.instant(row, "since"),
+				row.getString("step"), row.getString("signal"), row.getObject("question_id", UUID.class),
+				row.getString("question_excerpt"), SqlValues.instant(row, "since"),
 				SqlValues.instantOrNull(row, "until"), SqlValues.texts(row, "tags"), row.getString("payload_excerpt"),
 				row.getString("answer_schema"));
 	}
 
-	private record StoredWait(UUID jobId, String queue, String type, String step, String signal, Instant since,
-			@Nullable Instant until, List<String> tags, @Nullable String payloadExcerpt,
-			@Nullable String answerSchema) implements SignalWait {
+	private record StoredWait(UUID jobId, String queue, String type, String step, String signal,
+			@Nullable UUID questionId, @Nullable String questionExcerpt, Instant since, @Nullable Instant until,
+			List<String> tags, @Nullable String payloadExcerpt, @Nullable String answerSchema) implements SignalWait {
 
 	}
 

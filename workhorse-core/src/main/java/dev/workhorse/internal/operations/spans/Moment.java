@@ -55,7 +55,7 @@ record Moment(String kind, Instant at, @Nullable Integer attempt, @Nullable Stri
 			case "lease-expired" -> "lost";
 			case "attempt-released" -> "released";
 			case "postponed" -> "postponed";
-			case "sleep", "signal", "event", "children" -> "suspended";
+			case "sleep", "signal", "question", "event", "children" -> "suspended";
 			case "succeeded", "failed", "cancelled", "superseded" -> (this.startedAt != null) ? this.kind : null;
 			default -> null;
 		};

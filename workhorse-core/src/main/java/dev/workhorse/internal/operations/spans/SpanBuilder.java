@@ -250,7 +250,7 @@ final class SpanBuilder {
 		}
 
 		boolean isSuspension() {
-			return Set.of("sleep", "signal", "event", "children").contains(this.kind);
+			return Set.of("sleep", "signal", "question", "event", "children").contains(this.kind);
 		}
 
 	}

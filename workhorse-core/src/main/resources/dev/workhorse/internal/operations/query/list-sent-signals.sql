@@ -1,5 +1,6 @@
 -- Lists a page of the signals of a job, newest first, each with the step that has read it. The page ends once the
--- payloads add up to :max_bytes, and the remaining payloads are not read.
+-- payloads add up to :max_bytes, and the remaining payloads are not read. An answer is listed under the name of the
+-- step that asked. Its stored name ends with the id of its question.
 -- Locks: none.
 -- Indexes: event_job_idx, event_pk, job_wait_pk, job_event_pk.
 with recursive listed as materialized (
@@ -38,7 +39,9 @@ refused as materialized (
     and kind = 'signal-discarded'
 )
 select
-  page.id, workhorse.signal_name(page.name) as signal, page.emitted_at, page.audit ->> 'by' as by,
+  page.id, coalesce(page.audit ->> 'step', workhorse.signal_name(page.name)) as signal,
+  case when page.audit ->> 'step' is not null then cast(right(page.name, 36) as uuid) end as question_id,
+  page.emitted_at, page.audit ->> 'by' as by,
   page.audit ->> 'reason' as reason, page.payload, received.name as step,
   starts_with(page.name, 'workhorse.signal/discarded/') as discarded, refused.message as discard_message,
   true as passes, page.row_no, page.bytes >= :max_bytes as fills_page

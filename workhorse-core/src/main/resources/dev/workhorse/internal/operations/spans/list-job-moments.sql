@@ -15,7 +15,8 @@ with suspension as materialized (
     select
       since, max(fence) as fence, min(kind) as kind, min(event) as event, min(until) as until,
       max(ended_at) as ended_at, case when count(*) = 1 then min(name) end as name,
-      (array_agg(event_id))[1] as event_id, array_agg(child_id) filter (where kind = 'child') as children
+      (array_agg(event_id))[1] as event_id, array_agg(child_id) filter (where kind = 'child') as children,
+      bool_or(question_id is not null) as asks
     from workhorse.job_wait
     where job_id = :id
     group by since, kind
@@ -45,6 +46,7 @@ change as (
     0,
     case
       when suspension.kind = 'child' then 'children'
+      when suspension.asks then 'question'
       when workhorse.signal_name(suspension.event) is not null then 'signal'
       else suspension.kind
     end,

@@ -113,16 +113,16 @@ class ShownHistoryIntegrationTests extends AbstractStoreTests {
 	@Test
 	void questionAndItsAnswerAreShownUnderTheNameOfTheirStep() {
 		UUID job = enqueueAndRun("listen");
-		this.workflows.signal(job, "other", "yes");
 		UUID question = UUID.randomUUID();
 		String signal = "workhorse.signal/%s/question/%s".formatted(job, question);
 		database.jdbc()
 			.update("update workhorse.job_wait set name = 'refund', question_id = ?, event = ?", question, signal);
-		database.jdbc().update("update workhorse.event set name = ?", signal);
+		this.workflows.answer(question, "yes", ADA);
 		assertThat(this.jobs.steps(job)).extracting(JobStep::name, JobStep::kind)
 			.containsExactly(tuple("refund", "question"));
 		assertThat(this.jobs.timeline(job)).extracting(TimelineEntry::kind, TimelineEntry::reason)
-			.containsExactly(tuple("accepted", null), tuple("question", "refund"), tuple("answer", "refund"));
+			.containsExactly(tuple("accepted", null), tuple("question", "refund"),
+					tuple("answer", "refund: " + ADA.reason()));
 	}
 
 	@Test

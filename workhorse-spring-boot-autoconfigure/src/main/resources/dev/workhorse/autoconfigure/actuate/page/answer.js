@@ -1,4 +1,4 @@
-// The dialog that answers a job's wait for a signal. It stays open until the answer is accepted.
+// The dialog that answers a job's question, or its wait for a signal. It stays open until the answer is accepted.
 
 import { html, useEffect, useState } from './preact.js';
 import { mayAct } from './access.js';
@@ -8,7 +8,7 @@ import { PayloadForm, refusal } from './payload-form.js';
 import { MaskedHint, ValueList, isMasked } from './value-list.js';
 
 /** @typedef {import('./signals.js').Wait} Wait */
-/** @typedef {{ signal: string, by?: string, step?: string, discarded: boolean, discardMessage?: string }} Sent */
+/** @typedef {{ signal: string, questionId?: string, by?: string, step?: string, discarded: boolean, discardMessage?: string }} Sent */
 
 const LOOK_EVERY_MS = 250;
 const MAX_LOOKS = 20;
@@ -18,6 +18,7 @@ const MAX_SIGNALS = '25';
 const REFUSALS = {
   conflict: 'somebody has already given a different answer',
   'not-waiting': 'the job is no longer waiting for this answer',
+  'timed-out': 'the question has timed out',
   'already-finished': 'the job has ended',
   'too-many-signals': 'the job has reached its limit of 1,000 signals',
 };
@@ -27,8 +28,8 @@ const REFUSALS = {
  * @param {Wait} wait
  * @returns {Promise<Sent[]>}
  */
-const answers = ({ jobId, signal }) => get(`signals/${jobId}`, { size: MAX_SIGNALS })
-  .then(({ items }) => items.filter((/** @type {Sent} */ each) => each.signal === signal), () => []);
+const answers = ({ jobId, signal, questionId }) => get(`signals/${jobId}`, { size: MAX_SIGNALS })
+  .then(({ items }) => items.filter((/** @type {Sent} */ each) => each.signal === signal && (each.questionId ?? undefined) === questionId), () => []);
 
 /** @param {Sent} sent */
 const answered = ({ by }) => `${by ?? 'the application'} has already answered`;
@@ -64,8 +65,9 @@ async function whyDiscarded({ jobId }, { discardMessage }) {
  * @param {Record<string, string>} fields the payload and the audit
  */
 async function send(wait, fields) {
-  const { jobId, step, signal } = wait;
-  const { outcome, by } = await post(`jobs/${jobId}/signals`, { signal, step, ...fields });
+  const { jobId, step, signal, questionId } = wait;
+  const { outcome, by } = await (questionId ? post(`questions/${questionId}`, { action: 'answer', ...fields })
+    : post(`jobs/${jobId}/signals`, { signal, step, ...fields }));
   if (outcome === 'replayed') {
     return `Not sent again: ${await whoAnswered(wait, 'somebody has already answered')} the same.`;
   }
@@ -92,13 +94,16 @@ async function send(wait, fields) {
 
 /** @param {Wait} wait */
 async function loadRequest(wait) {
-  const { jobId, step } = wait;
+  const { jobId, step, questionId } = wait;
   const [job, { items: [current] }] = await Promise.all([get(`jobs/${jobId}`), get(`signal-waits/${jobId}`)]);
-  if (current?.step !== step) {
+  if (current?.step !== step || current.questionId !== questionId) {
     throw refusal(`Nothing to answer: ${await whoAnswered(wait, REFUSALS['not-waiting'])}.`);
   }
-  return { payload: job.payload, schema: current.answerSchema ?? {} };
+  return { payload: job.payload, question: current.question, schema: current.answerSchema ?? {} };
 }
+
+/** @param {{ label: string, value: unknown }} props */
+const Shown = ({ label, value }) => !isMasked(value) && html`<h3>${label}</h3><${ValueList} label=${label} value=${value} />`;
 
 /** @param {{ wait: Wait, close: () => void }} props */
 function AnswerDialog({ wait, close }) {
@@ -113,8 +118,9 @@ function AnswerDialog({ wait, close }) {
       <p class="details">${wait.type} <code>${wait.jobId.slice(-12)}</code>${wait.step !== wait.signal && `, step ${wait.step}`}
         ${wait.tags.map((tag) => html` <span class="tag">${tag}</span>`)}</p>
       ${request ? html`
-        ${isMasked(request.payload) ? html`<${MaskedHint} />` : html`
-          <h3>Payload of the job</h3><${ValueList} label="Payload of the job" value=${request.payload ?? null} />`}
+        <${Shown} label="Payload of the job" value=${request.payload ?? null} />
+        ${request.question !== undefined && html`<${Shown} label="Question" value=${request.question} />`}
+        ${[request.payload, request.question].some(isMasked) && html`<${MaskedHint} />`}
         <${PayloadForm} schema=${request.schema} label="Answer" send=${(/** @type {Record<string, string>} */ fields) => send(wait, fields)} close=${close}
           hint="The first accepted answer is final. It is recorded in the job’s timeline." confirm="Send the answer" working="Sending…" />` : html`
         ${error ? html`<${Failure} error=${error} />` : html`<p>Loading…</p>`}

@@ -50,6 +50,7 @@ function prerequisites({ count, capped, total, group, jobId, name }) {
 const SENTENCES = {
   event: (hold) => html`Waiting for the event <code>${hold.name}</code>${conditions(hold)}. ${timeout(hold)}`,
   signal: (hold) => html`Waiting for the signal <code>${hold.name}</code>. ${timeout(hold)}`,
+  question: (hold) => html`Waiting for the answer to the question <code>${hold.name}</code>. ${timeout(hold)}`,
   children: (hold) => html`Waiting for its children. ${timeout(hold)}`,
   sleep: ({ name, until }) => html`The step <code>${name}</code> is sleeping until <${Time} at=${until} />.`,
   prerequisites,

@@ -30,6 +30,7 @@ const WORDS = {
   postponements: ['Postponed and tried again', 'series of postponements', 'in repeated postponements (with their runs and waits to start)'],
   sleep: ['Sleeping', 'sleeps', 'sleeping'],
   signal: ['Waiting for a signal', 'waits for a signal', 'waiting for a signal'],
+  question: ['Waiting for an answer', 'waits for an answer', 'waiting for an answer'],
   event: ['Waiting for an event', 'waits for an event', 'waiting for an event'],
   children: ['Waiting for children', 'waits for children', 'waiting for children'],
   'dead-letter': ['Failed, until it was run again', 'waits for an operator', 'waiting for an operator to run it again'],

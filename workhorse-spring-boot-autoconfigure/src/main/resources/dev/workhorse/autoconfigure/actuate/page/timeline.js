@@ -3,6 +3,7 @@
 import { html } from './preact.js';
 import { AttemptError, AttemptLog } from './attempt.js';
 import { JobLink, Time } from './parts.js';
+import { isSent } from './signals.js';
 import { ValueList, isMasked } from './value-list.js';
 
 const SENTENCES = {
@@ -36,13 +37,13 @@ const SENTENCES = {
   checkpoint: ({ reason }) => `Step ${reason} done`,
   'step-failed': ({ reason }) => `Step ${reason} failed, and the handler went on`,
   question: ({ reason }) => `Step ${reason} asked a question`,
-  answer: ({ by, reason }) => (by || !reason ? 'Question answered' : `Question ${reason} answered`),
+  answer: ({ sent }) => (sent ? `Question ${sent.signal} answered${sent.discarded ? ' in a way that the handler discarded' : ''}` : 'Question answered'),
   sleeping: ({ reason }) => `Step ${reason} started sleeping`,
   'waiting-for-child': ({ reason }) => `Step ${reason} started waiting for a child`,
   'waiting-for-event': ({ reason }) => `Step ${reason} started waiting for an event`,
   'waiting-for-signal': ({ reason }) => `Step ${reason} started waiting for a signal`,
   signal: ({ by, reason, sent }) => (sent ? `Signal ${sent.signal} ${fate(sent)}` : by ? 'Signal sent' : `Signal ${reason} sent`),
-  'signal-discarded': ({ reason }) => `Signal discarded: ${reason ?? 'the handler cannot read it'}`,
+  'signal-discarded': ({ reason }) => `Signal or answer discarded: ${reason ?? 'the handler cannot read it'}`,
   'child-started': ({ reason }) => `Child ${reason} started`,
 };
 
@@ -64,7 +65,7 @@ function entries({ timeline, errors, failedAttempts, signals = [] }) {
     const before = joined.at(-1);
     if (error && entry.kind === 'attempt-failed' && before?.kind === entry.kind && isSame(before.error, error)) {
       Object.assign(before, { last: entry.attempt, until: entry.at, error, failures: [...before.failures, ...failures] });
-    } else if (entry.kind === 'signal') {
+    } else if (isSent(entry)) {
       const index = unmatched.findIndex(({ at, by }) => at === entry.at && (by ?? null) === (entry.by ?? null));
       const [sent] = index < 0 ? [] : unmatched.splice(index, 1);
       joined.push({ ...entry, reason: sent?.reason ?? entry.reason, sent, failures });
@@ -83,7 +84,7 @@ const Entry = ({ entry, lastFailure }) => html`
     ${' '}<span class="details"><${Time} at=${entry.at} />${entry.until && html` to <${Time} at=${entry.until} />`}
     ${nodes(entry) && ` on ${nodes(entry)}`}${entry.by && ` by ${entry.by}: ${entry.reason}`}</span>
     ${entry.kind === 'postponed' && entry.reason && html`<p class="details">${entry.reason}</p>`}
-    ${entry.sent?.payload != null && html`<${ValueList} label=${`Signal ${entry.sent.signal}`} value=${entry.sent.payload} />`}
+    ${entry.sent?.payload != null && html`<${ValueList} label=${`${entry.sent.questionId ? 'Answer to' : 'Signal'} ${entry.sent.signal}`} value=${entry.sent.payload} />`}
     ${entry.sent?.discardMessage && !isMasked(entry.sent.discardMessage) && html`<p class="details">${entry.sent.discardMessage}</p>`}
     ${entry.error?.type && html`<${AttemptError} ...${entry.error} />`}
     ${entry.failures.map((failure) => html`<${AttemptLog} key=${failure.at} ...${failure} open=${failure === lastFailure} />`)}
@@ -92,6 +93,6 @@ const Entry = ({ entry, lastFailure }) => html`
 export const Timeline = ({ job }) => html`
   ${job.timelineCapped && html`<p class="hint">Showing the latest ${job.timeline.length} entries.</p>`}
   ${job.errorsCapped && html`<p class="hint">Showing the latest ${job.errors.length} errors.</p>`}
-  ${job.timeline.filter(({ kind }) => kind === 'signal').length > job.signals?.length && html`
-    <p class="hint">Showing the payloads of the latest ${job.signals.length} signals.</p>`}
+  ${job.timeline.filter(isSent).length > job.signals?.length && html`
+    <p class="hint">Showing the payloads of the latest ${job.signals.length} signals and answers.</p>`}
   <ol class="timeline">${entries(job).map((entry, place) => html`<${Entry} key=${place} entry=${entry} lastFailure=${job.failedAttempts.at(-1)} />`)}</ol>`;
