@@ -7,9 +7,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The dead letter that a {@linkplain JobFailureHandler failure handler} runs for. Valid
- * until the handler returns. Do not implement this interface: later versions may add
- * methods.
+ * The dead letter that a {@linkplain JobFailureHandler failure handler} runs for, or the
+ * superseded or cancelled job. Valid until the handler returns. Do not implement this
+ * interface: later versions may add methods.
  * <p>
  * The failure job, which runs the failure handler, has the queue, priority, concurrency
  * key, tags and context of its dead letter. In an ordered queue, it goes behind the other
@@ -35,13 +35,14 @@ public interface JobFailure {
 	/**
 	 * The class name of the last exception. A job that failed without one has
 	 * {@code deadline-passed}, {@code prerequisite-failed}, {@code attempts-exhausted},
-	 * {@code node-died} or {@code superseded}.
+	 * {@code node-died}, {@code superseded} or {@code cancelled}.
 	 * @return the type of the error
 	 */
 	String errorType();
 
 	/**
-	 * The message of the error, cut at 2,000 characters.
+	 * The message of the error, cut at 2,000 characters. For a cancelled job, it is the
+	 * reason of the cancellation.
 	 * @return the message, {@code null} for none
 	 */
 	@Nullable String errorMessage();

@@ -6,7 +6,7 @@
 -- - a job that reruns a dead letter (a redrive), for 14 days, so that a repeat of that request finds it;
 -- - the last job of a recurring job;
 -- - a job that a dependent or a callback still needs;
--- - a dead letter or superseded job whose failure handler has not finished (see failure_state);
+-- - a dead letter, or a superseded or cancelled job, whose failure handler has not finished (see failure_state);
 -- - a job that has taken over the work of an earlier job, while that earlier job is locked. The function
 --   bridge_successors must update the earlier job first.
 -- Locks: the jobs, then those that they took over from and the children that outlive them; skips locked ones.
@@ -38,7 +38,8 @@ locked as materialized (
     from workhorse.job
     where job.id = expired.id
       and (
-        expired.state not in ('failed', 'superseded')
+        expired.state = 'succeeded'
+        or (select true from workhorse.job_failure where job_failure.job_id = job.id) is null
         or workhorse.failure_state(job.id) is distinct from 'failure-job-open'
       )
       and (
@@ -114,7 +115,7 @@ progress as (
 failure as (
   delete from workhorse.job_failure
   where job_failure.job_id = any (array(
-    select old.id from old where old.state in ('failed', 'superseded') or old.retry_fence > 0
+    select old.id from old where old.state <> 'succeeded' or old.retry_fence > 0
   ))
 ),
 event as (

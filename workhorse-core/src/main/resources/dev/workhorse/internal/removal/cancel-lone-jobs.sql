@@ -1,5 +1,6 @@
 -- Cancels the lone ones among the given jobs: those that are not claimed, and share their key with no unfinished job.
 -- Returns each given job that was unfinished, and whether it is now cancelled. The others need cancel-job.sql.
+-- Also returns the queue of each job's failure job, if it gets one.
 -- Locks: the caller has locked the jobs and their job_run rows. The statement skips a run that the caller has missed,
 -- if another transaction has locked or just changed it.
 -- Indexes: job_pk, job_run_pk.
@@ -9,7 +10,9 @@ with moment as materialized (
 unfinished as materialized (
   select found.*
   from unnest(cast(:ids as uuid[])) as given (id)
-  cross join lateral (select ctid as row_id, job_id from workhorse.job_run where job_id = given.id offset 0) as found
+  cross join lateral (
+    select ctid as row_id, job_id, queue from workhorse.job_run where job_id = given.id offset 0
+  ) as found
 ),
 run as materialized (
   select unfinished.*, lone.*, job.*
@@ -46,5 +49,9 @@ freed as (
   \ir free-cancelled-key.part.sql
     and job.ctid = cancelled.job_row_id
 )
-select unfinished.job_id, unfinished.job_id in (select job_id from ended) as cancelled
+select
+  unfinished.job_id, unfinished.job_id in (select job_id from ended) as cancelled,
+  case
+    when unfinished.job_id in (select job_id from ended where failure_job_id is not null) then unfinished.queue
+  end as failure_queue
 from unfinished

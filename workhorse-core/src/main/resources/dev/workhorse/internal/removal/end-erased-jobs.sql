@@ -2,6 +2,7 @@
 -- had claimed.
 -- Unlike cancel-job.sql, it does not free their keys, and it ends a running job at once, so that its handler can store
 -- nothing more. That handler is recorded as still running, in the table lingering_handler, until it returns.
+-- No failure handler runs, because its job would get a copy of the payload.
 -- Children, and earlier jobs of the same key, need no special handling, because they are among the given jobs.
 -- Locks: the caller has locked the jobs and their job_run rows.
 -- Indexes: job_pk, job_run_pk.
@@ -11,7 +12,7 @@ with moment as materialized (
 ending as materialized (
   select
     run.row_id, 'cancelled' as state, moment.at, workhorse.cancelled_until(run.type, moment.at) as keep_until,
-    (select job.parent_id from workhorse.job where job.id = given.id) as parent_id
+    (select job.parent_id from workhorse.job where job.id = given.id) as parent_id, true as erased
   from unnest(cast(:ids as uuid[])) as given (id)
   cross join lateral (select ctid as row_id, type from workhorse.job_run where job_id = given.id limit 1) as run
   cross join moment

@@ -2,6 +2,7 @@
 -- follow_up, which make a node wake waiting jobs and cancel children. Every job that fails, is cancelled or is
 -- superseded (replaced by a newer job) ends here. Deleting the job_run row takes the lease from a handler that still
 -- runs. A job that fails, or is superseded after a step, gets a job that runs its failure handler, if it has one.
+-- So does a job that is cancelled after a step, if its failure handler asks for that.
 -- Statements that record only successes include just the core of this part, store-outcome.part.sql.
 --
 -- Expects ending, with one row for each job_run row, which the statement has locked:
@@ -16,6 +17,7 @@
 --   parent_id         the parent to wake
 --   newer_id          the job that supersedes it; by default the one that waits behind it
 --   superseded_by     completes the message "superseded by"
+--   erased            whether an erasure cancels the job, which then gets no failure job
 -- Defines ended (job_id, state, attempt, fence, next_id, watched, failure_job_id), with the jobs that it ended.
 \ir store-outcome.part.sql,
 end_follow_up as (

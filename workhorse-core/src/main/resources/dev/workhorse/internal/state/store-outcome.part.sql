@@ -1,6 +1,7 @@
 -- Ends jobs by deleting their job_run rows and inserting job_outcome rows, and requests a wake-up for the job that
--- waits for each to end (next_id). For a job that has failed, or is superseded after a step, it also creates the job
--- that runs the failure handler. If state is another constant, the planner removes the calls that create this job.
+-- waits for each to end (next_id). For a job that has failed, or is superseded or cancelled after a step, it also
+-- creates the job that runs the failure handler. If state is another constant, the planner removes the calls that
+-- create this job.
 -- This is the core of end.part.sql, which describes the input and the result. Include it directly only if every job
 -- succeeds.
 ended as (
@@ -11,11 +12,12 @@ ended as (
       select
         cast(null as tid) as row_id, cast(null as uuid) as job_id, cast(null as smallint) as attempt,
         cast(null as jsonb) as result, cast(null as jsonb) as error, cast(null as timestamptz) as keep_until,
-        cast(null as uuid) as parent_id, cast(null as uuid) as newer_id, 'reinvoke' as superseded_by
+        cast(null as uuid) as parent_id, cast(null as uuid) as newer_id, 'reinvoke' as superseded_by,
+        false as erased
     ) as defaults
     cross join lateral (
       select
-        row_id, job_id, state, at, attempt, result, error, keep_until, parent_id, newer_id, superseded_by
+        row_id, job_id, state, at, attempt, result, error, keep_until, parent_id, newer_id, superseded_by, erased
       from ending
     ) as given
   ) as given
@@ -33,6 +35,11 @@ ended as (
     case
       when given.state = 'failed' then workhorse.start_failure_job(job_run.job_id, job_run.type, given.at)
       when given.state = 'superseded' then workhorse.fail_superseded(job_run.job_id, job_run.type, given.at)
+      -- A job that was never claimed has no steps. An erasure runs nothing, and neither does a purge that an expired
+      -- lease has turned into a cancellation.
+      when given.state = 'cancelled' and job_run.fence > 0 and not given.erased
+        and (given.error = job_run.purge_request) is not true
+      then workhorse.fail_cancelled(job_run.job_id, job_run.type, given.at)
     end as failure_job_id
 ),
 outcome as (

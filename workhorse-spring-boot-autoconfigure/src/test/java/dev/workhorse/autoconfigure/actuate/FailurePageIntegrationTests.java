@@ -40,13 +40,13 @@ class FailurePageIntegrationTests {
 		assertThat(browser.text()).doesNotContain("Run again…", "Start over…");
 		page.inspect("failure-job-open");
 		browser.click("failure job");
-		browser.awaitText("It runs the failure handler for a failed job.");
+		browser.awaitText("It runs the failure handler for a job that failed or was cancelled.");
 		page.inspect("failure-job");
 		page.bean(Application.class).bankIsDown = false;
 		browser.click("Run again…");
 		page.confirm("Run again");
 		browser.awaitText("Attempt 1 succeeded");
-		browser.click("a failed job");
+		browser.click("a job that failed or was cancelled");
 		browser.awaitText("Its failure job has succeeded. Steps of this job were undone, so it can only start over.");
 		assertThat(browser.text()).contains("Steps undone by its failure handler").doesNotContain("Run again…");
 		page.inspect("failure-compensated");
@@ -55,7 +55,7 @@ class FailurePageIntegrationTests {
 			.doesNotContain("again…", "none yet");
 		page.inspect("failure-follow-up");
 		browser.click("failure job");
-		browser.click("a failed job");
+		browser.click("a job that failed or was cancelled");
 		browser.awaitText("so it can only start over");
 		browser.click("Start over…");
 		page.confirm("Start over");

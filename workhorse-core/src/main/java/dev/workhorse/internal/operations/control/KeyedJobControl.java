@@ -10,6 +10,7 @@ import dev.workhorse.internal.accept.KeyLookup;
 import dev.workhorse.internal.accept.KeyedJobs;
 import dev.workhorse.internal.removal.JobLocks;
 import dev.workhorse.internal.removal.JobRemoval;
+import dev.workhorse.internal.removal.JobRemoval.Cancellation;
 import dev.workhorse.internal.sql.AuditValues;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
@@ -45,18 +46,19 @@ public final class KeyedJobControl implements KeyedJobs {
 	@Override
 	public CancelOutcome cancel(KeyLookup key, Audit audit) {
 		String details = AuditValues.json(audit).put("interrupt", false).toString();
-		Map<UUID, CancelOutcome> outcomes = this.transaction.write("cancel a job", (session) -> {
+		Map<UUID, Cancellation> cancellations = this.transaction.write("cancel a job", (session) -> {
 			session.begin();
 			JobRemoval removal = new JobRemoval(session.jdbc(), details);
-			Map<UUID, CancelOutcome> cancelled = new HashMap<>();
+			Map<UUID, Cancellation> cancelled = new HashMap<>();
 			lockNewestFirst(session, key).forEach((jobId) -> cancelled.put(jobId, removal.cancel(jobId)));
 			return cancelled;
 		});
-		outcomes.forEach((jobId, outcome) -> this.control.tellWorkers(jobId, outcome, false));
+		cancellations.forEach((jobId, cancellation) -> this.control.tellWorkers(jobId, cancellation, false));
+		List<CancelOutcome> outcomes = cancellations.values().stream().map(Cancellation::outcome).toList();
 		if (outcomes.isEmpty()) {
 			return CancelOutcome.NOT_FOUND;
 		}
-		return (outcomes.containsValue(CancelOutcome.REQUESTED)) ? CancelOutcome.REQUESTED : CancelOutcome.CANCELLED;
+		return (outcomes.contains(CancelOutcome.REQUESTED)) ? CancelOutcome.REQUESTED : CancelOutcome.CANCELLED;
 	}
 
 	// Until its holder is locked, a key can pass to another job. So look again after

@@ -1,5 +1,6 @@
 -- Returns those of the given finished jobs that the clean-up of 0.12.0 must keep. That release chooses jobs by its own
 -- properties, so this also returns those that the store keeps for longer, and superseded jobs with an open failure job.
+-- It also returns cancelled jobs with any failure job, because that release would leave their job_failure rows behind.
 -- Where no node has set a time for succeeded or cancelled jobs, the properties of 0.12.0 decide.
 -- Takes no lock itself: the caller has locked the jobs. Indexes: job_outcome_pk, and those of the functions it calls.
 -- This is a stored function because nodes of schema version 9 call it.
@@ -23,6 +24,7 @@ begin
       \ir ../../../internal/maintenance/retention-is-over.part.sql
     then true
     when outcome.state = 'superseded' then workhorse.failure_state(given.id) = 'failure-job-open'
+    when outcome.state = 'cancelled' then (select true from workhorse.job_failure where job_id = given.id)
   end;
 end
 $$;

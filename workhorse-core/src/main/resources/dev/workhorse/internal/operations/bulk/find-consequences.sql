@@ -3,12 +3,14 @@
 -- - If :removes is true, the selected jobs end in the state :ending. Their children and dependents may end with them,
 --   and a dependent or parent that has nothing left to wait for continues.
 -- - If :reruns is true, the rerun jobs whose prerequisite is still failed or removed will fail again.
--- - Each job that fails starts its failure handler, if it has one.
+-- - Each job that fails starts its failure handler, if it has one. So does a job that is cancelled after a step, if
+--   its failure handler asks for that (see fail_cancelled). That includes the selected jobs, and is the only effect
+--   for which all of them are read.
 -- It starts from two lists of the count: the selected jobs that may have related jobs (:linked_id), and the related
 -- jobs that a retry reruns or an erasure cancels (:notes_id).
 -- Locks: none.
 -- Indexes: bulk_action_job_pk, bulk_action_job_id_idx, job_pk, job_child_uq, job_link_pk, job_link_job_idx,
--- job_run_pk, job_outcome_pk, job_wait_pk, job_waiter_pk, job_link_unsuccessful_idx, failure_handler_pk.
+-- job_run_pk, job_outcome_pk, job_wait_pk, job_waiter_pk, job_link_unsuccessful_idx, failure_handler_pk, checkpoint_pk.
 with recursive spreading (job_id, state, selected) as (
   select listed.job_id, cast(:ending as text), listed.action_id = :linked_id
   from workhorse.bulk_action_job as listed
@@ -120,8 +122,21 @@ failing_again (job_id) as (
   where workhorse.link_verdict(link.kind, 'failed') is not null
     and (select true from rerun where rerun.job_id = link.waiter_id limit 1)
 ),
+undoing as materialized (
+  select array(select type from workhorse.failure_handler where on_cancel order by type) as types
+),
 consequence as (
   select job_id, state as kind from ending where not selected
+  union all
+  select cancelled.job_id, 'failure-handled'
+  from (
+    select job_id from workhorse.bulk_action_job where action_id = :id and :kind = 'cancel'
+    union all
+    select job_id from ending where state = 'cancelled' and not selected and :kind <> 'erase'
+  ) as cancelled
+  where (select cardinality(types) > 0 from undoing)
+    and (select run.type = any (types) from workhorse.job_run as run, undoing where run.job_id = cancelled.job_id)
+    and (select true from workhorse.checkpoint where job_id = cancelled.job_id and failure_of is null limit 1)
   union all
   select job_id, kind from freed where kind is not null
   union all

@@ -109,7 +109,7 @@ class SharedStatementsIntegrationTests extends AbstractStoreTests {
 		JobRemoval removal = new JobRemoval(Attempts.jdbc(database), AuditValues.json(ADA).toString());
 		assertWaitsFor(LOCK_RUN, job,
 				() -> assertThat(removal.cancelWithoutChildren(List.of(job, UUID.randomUUID())))
-					.isEqualTo(Map.of(job, CancelOutcome.CANCELLED)),
+					.isEqualTo(Map.of(job, new JobRemoval.Cancellation(CancelOutcome.CANCELLED, null))),
 				() -> database.jdbc().update("update workhorse.job_run set watched = true"));
 	}
 

@@ -99,6 +99,11 @@ final class JobHandlerMethod implements Handler<Object> {
 		return AnnotatedElementUtils.hasAnnotation(this.method, JobFailureHandler.class);
 	}
 
+	boolean runsOnCancel() {
+		JobFailureHandler annotation = AnnotatedElementUtils.findMergedAnnotation(this.method, JobFailureHandler.class);
+		return annotation != null && annotation.onCancel();
+	}
+
 	/**
 	 * Whether the method has a payload parameter that is not nullable.
 	 */

@@ -3,8 +3,8 @@ import { html } from './preact.js';
 import { get } from './api.js';
 import { JobLink } from './parts.js';
 
-/** @typedef {{ id: string, state: string, dismissed: boolean }} FailureJob */
-/** @typedef {{ state: string, failureJob?: string, failureOf?: string, compensated: boolean, failure?: FailureJob }} Job */
+/** @typedef {{ id: string, state: string, dismissed: boolean, createdAt: string }} FailureJob */
+/** @typedef {{ state: string, finishedAt?: string, failureJob?: string, failureOf?: string, compensated: boolean, failure?: FailureJob }} Job */
 
 /** @type {Record<string, string>} */
 const ENDS = { succeeded: 'has succeeded', cancelled: 'was cancelled', failed: 'has failed, too' };
@@ -24,6 +24,9 @@ export const awaitsFailureJob = ({ failure }) => Boolean(
 
 /** @param {Job} job */
 function consequence(job) {
+  if (job.state === 'cancelled') {
+    return job.compensated && 'Steps of this job were undone.';
+  }
   if (awaitsFailureJob(job)) {
     return job.failure?.state === 'failed' ? 'Run that one again or dismiss it before you recover this job.'
       : 'Until then, this job cannot run again.';
@@ -31,16 +34,23 @@ function consequence(job) {
   return job.compensated && 'Steps of this job were undone, so it can only start over.';
 }
 
+/**
+ * A job that was run again and then cancelled may still have the failure job of its earlier failure.
+ * @param {Job} job
+ */
+const isOfThisEnd = ({ state, finishedAt, failure }) => state === 'failed'
+  || (state === 'cancelled' && Date.parse(failure?.createdAt ?? '') >= Date.parse(finishedAt ?? ''));
+
 /** @param {{ id: string, state: string }} failure */
 export const FailureJobState = ({ id, state }) => html`<${JobLink} id=${id}>failure job<//> ${ENDS[state] ?? 'has not finished'}`;
 
 /** @param {{ job: Job }} props */
 export function Failure({ job }) {
-  const { state, failure, failureOf, compensated } = job;
+  const { failure, failureOf, compensated } = job;
   if (failureOf) {
-    return html`<p>It runs the failure handler for <${JobLink} id=${failureOf}>a failed job<//>.</p>`;
+    return html`<p>It runs the failure handler for <${JobLink} id=${failureOf}>a job that failed or was cancelled<//>.</p>`;
   }
   return (failure || compensated) && html`
-    <p>${failure && html`${state === 'failed' ? 'Its' : 'After an earlier failure, its'}${' '}
+    <p>${failure && html`${isOfThisEnd(job) ? 'Its' : 'After an earlier failure, its'}${' '}
       <${FailureJobState} ...${failure} />. `}${consequence(job)}</p>`;
 }

@@ -1,7 +1,9 @@
 package dev.workhorse.autoconfigure.internal.handler;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.workhorse.JobKey;
@@ -15,8 +17,10 @@ import dev.workhorse.handler.JobFailure;
 import dev.workhorse.handler.JobFailureHandler;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.Occurrence;
 import dev.workhorse.recurring.Recurring;
 import dev.workhorse.testsupport.Polling;
@@ -80,6 +84,18 @@ class FailureHandlerIntegrationTests {
 	}
 
 	@Test
+	void runsForACancelledJobIfItAsksForThat() {
+		this.application.withUserConfiguration(Bookings.class).run((context) -> {
+			Jobs jobs = context.getBean(Jobs.class);
+			UUID id = context.getBean(Queue.class).enqueue("book", "room");
+			Polling.await("the wait").until(() -> jobs.find(id).orElseThrow().state() == JobState.WAITING);
+			jobs.cancel(id, new Audit("ada", "No longer needed"));
+			assertThat(TestJobStore.awaitFinished(context, jobs.find(id).orElseThrow().failureJob()).result())
+				.isEqualTo("\"cancelled [reserve]\"");
+		});
+	}
+
+	@Test
 	void faultyDeclarationsFailTheStart() {
 		assertFails(Twins.class, "Two failure handlers for job type 'charge'", "@JobFailureHandler method",
 				"Twins.one(", "Twins.two(");
@@ -124,6 +140,21 @@ class FailureHandlerIntegrationTests {
 			}
 			return charge.id() + " " + failure.errorMessage() + " "
 					+ TransactionSynchronizationManager.isActualTransactionActive();
+		}
+
+	}
+
+	static class Bookings {
+
+		@JobHandler("book")
+		void book(JobContext job) {
+			job.effect("reserve", String.class, () -> "R1");
+			job.awaitSignal("paid", String.class, Duration.ofDays(1));
+		}
+
+		@JobFailureHandler(value = "book", onCancel = true)
+		String release(JobFailure failure) {
+			return failure.errorType() + " " + failure.steps();
 		}
 
 	}
