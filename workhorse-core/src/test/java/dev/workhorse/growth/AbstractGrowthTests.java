@@ -23,6 +23,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
  * Compares the cost of an operation at two sizes of what is stored, on a node whose loops
@@ -75,11 +76,20 @@ abstract class AbstractGrowthTests {
 	}
 
 	final void assertFlat(String measure, int size, IntToLongFunction cost) {
+		assertFlat(measure, size, 1.5, cost);
+	}
+
+	/** Compare CPU times, which vary more than counts do. */
+	final void assertFlatCpu(String measure, int size, IntToLongFunction cost) {
+		assertFlat(measure, size, 3, cost);
+	}
+
+	private void assertFlat(String measure, int size, double maxFactor, IntToLongFunction cost) {
 		long small = cost.applyAsLong(size);
 		reset();
 		long large = cost.applyAsLong(10 * size);
 		System.out.printf("Growth of %s: %,d at %,d and %,d at %,d%n", measure, small, size, large, 10 * size);
-		assertThat(large).as(measure).isPositive().isLessThanOrEqualTo(small * 3 / 2);
+		assertThat(large).as(measure).isPositive().isLessThanOrEqualTo((long) (small * maxFactor));
 	}
 
 	/** Start a node with a handler for the type {@code work}. */
@@ -129,6 +139,23 @@ abstract class AbstractGrowthTests {
 		long before = blocksSoFar();
 		work.run();
 		return blocksSoFar() - before;
+	}
+
+	/**
+	 * Measure the CPU time that the server spends on some work, in microseconds. Unlike
+	 * blocks, it shows comparisons in memory. Only a server on Linux tells it.
+	 */
+	final long serverMicros(Runnable work) {
+		long before = serverNanosSoFar();
+		work.run();
+		return (serverNanosSoFar() - before) / 1_000;
+	}
+
+	private long serverNanosSoFar() {
+		String times = this.jdbc.queryForObject("select pg_read_file('/proc/self/schedstat', 0, 100, true)",
+				String.class);
+		assumeThat(times).as("the CPU time of the server's process").isNotNull().doesNotStartWith("0 0 0");
+		return Long.parseLong(times.substring(0, times.indexOf(' ')));
 	}
 
 	private long blocksSoFar() {
