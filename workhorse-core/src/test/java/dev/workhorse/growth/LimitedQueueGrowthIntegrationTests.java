@@ -4,16 +4,20 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import java.util.stream.LongStream;
 
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.worker.FrozenClock;
 import dev.workhorse.internal.worker.dispatch.QueueDispatcher;
 import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -78,12 +82,7 @@ class LimitedQueueGrowthIntegrationTests extends AbstractGrowthTests {
 	@ValueSource(ints = { 100, 3_000 })
 	void idleNodeSendsTwoStatementsASecondForKeysBehindRetriesAndReadsOneSlice(int keys) {
 		start((payload, job) -> null, (builder) -> builder.ordered("default"));
-		seedJobs("work", 2 * keys);
-		sql("""
-				insert into workhorse.job_run (job_id, queue, type, state, priority, run_at, concurrency_key, holds_key)
-				select id, queue, type, case when retries then 'scheduled' else 'ready' end, 0,
-				  case when retries then now() + interval '1 day' else created_at end, 'key-' || (n + 1) / 2, retries
-				from workhorse.job, cast(payload as integer) as n, lateral (select mod(n, 2) = 0 as retries) as kind""");
+		seedKeysBehindRetries(keys);
 		long blocks = FrozenClock.during(() -> {
 			idle(3);
 			this.counter.reset();
@@ -91,6 +90,43 @@ class LimitedQueueGrowthIntegrationTests extends AbstractGrowthTests {
 		});
 		assertThat(this.counter.statements()).as("statements in ten seconds").isEqualTo(20);
 		assertThat(blocks / 10).as("blocks a second").isBetween(100L, 15_000L);
+	}
+
+	@Test
+	void lingeringBatchHandlerAddsNoClaimsForBlockedKeys() {
+		HandlerDefinition batch = HandlerDefinition.ofBatch("batch", String.class, 10, (items) -> {
+		}).linger(Duration.ofMinutes(1));
+		assertFlat("statements for ten jobs beside blocked keys and a lingering batch", 200, (keys) -> {
+			start((payload, job) -> null, (builder) -> builder.ordered("default").handler(batch));
+			seedKeysBehindRetries(keys);
+			return FrozenClock.during(this::statementsForTenJobs);
+		});
+	}
+
+	private long statementsForTenJobs() {
+		idle(3);
+		// Idling has moved only the node's clock, so it must read the database's again.
+		poll();
+		this.counter.reset();
+		for (int i = 0; i < 10; i++) {
+			UUID job = this.node.queue().enqueue("work", "", EnqueueOptions.defaults().concurrencyKey("new-" + i));
+			List<UUID> claimed = new ArrayList<>();
+			do {
+				claimed.addAll(this.loops.claim("default", 10));
+			}
+			while (this.loops.queue("default").isWithinRound());
+			assertThat(claimed).containsExactly(job);
+		}
+		return this.counter.statements();
+	}
+
+	private void seedKeysBehindRetries(int keys) {
+		seedJobs("work", 2 * keys);
+		sql("""
+				insert into workhorse.job_run (job_id, queue, type, state, priority, run_at, concurrency_key, holds_key)
+				select id, queue, type, case when retries then 'scheduled' else 'ready' end, 0,
+				  case when retries then now() + interval '1 day' else created_at end, 'key-' || (n + 1) / 2, retries
+				from workhorse.job, cast(payload as integer) as n, lateral (select mod(n, 2) = 0 as retries) as kind""");
 	}
 
 	/** Poll once a second, and claim after each poll and whenever the dispatcher asks. */
