@@ -5,8 +5,8 @@ import dev.workhorse.internal.api.PrintableText;
 
 /**
  * Thrown when a handler's steps do not match the stored ones: the handler reused a name
- * for a different kind of step, or used the same name for a wait in every round of a
- * loop.
+ * for a different kind of step, or reached a finished step twice. It is also the cause
+ * with which a job is held, because its handler has changed while it waited.
  */
 public class StepMismatchException extends WorkhorseException {
 

@@ -40,6 +40,8 @@ public final class Bounds {
 	/** Maximum number of attempts for a job. */
 	public static final int MAX_ATTEMPTS = 100;
 
+	private static final int MAX_ATTEMPTS_WITH_PROGRESS = 10_000;
+
 	/** Highest limit on concurrency that an operator or a plan can set. */
 	public static final int MAX_CONCURRENCY = 10_000;
 
@@ -221,6 +223,14 @@ public final class Bounds {
 	 */
 	public static int maxAttempts(int value) {
 		return requireInRange("maxAttempts", value, 1, MAX_ATTEMPTS);
+	}
+
+	/**
+	 * Return the number of a job's last attempt, unless it commits another step. It is
+	 * bounded, because a handler may take a step with a new name in each attempt.
+	 */
+	public static int lastAttempt(int maxAttempts, int attemptsBeforeProgress) {
+		return Math.max(maxAttempts, Math.min(attemptsBeforeProgress + maxAttempts, MAX_ATTEMPTS_WITH_PROGRESS));
 	}
 
 	/**

@@ -15,7 +15,7 @@ import dev.workhorse.internal.observation.Causes;
  * handler's error, and the waits that no other step followed. Synchronized, because a
  * timeout ends the attempt on another thread.
  */
-public final class FailedWaits {
+final class FailedWaits {
 
 	private final List<Failure> failures = new ArrayList<>();
 
@@ -49,7 +49,7 @@ public final class FailedWaits {
 	 * @param error the exception that ended the attempt
 	 * @param stored the JSON of the error, to which the members are added
 	 */
-	public synchronized void addToErrorJson(Throwable error, ObjectNode stored) {
+	synchronized void addToErrorJson(Throwable error, ObjectNode stored) {
 		if (this.failures.isEmpty()) {
 			return;
 		}

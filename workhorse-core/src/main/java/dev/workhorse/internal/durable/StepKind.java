@@ -13,6 +13,15 @@ enum StepKind implements Labeled {
 
 	CHILD,
 
-	EVENT
+	EVENT,
+
+	QUESTION,
+
+	/** The exception of one try of a checkpoint or effect. */
+	FAILURE;
+
+	boolean isWait() {
+		return this == SLEEP || this == EVENT || this == QUESTION;
+	}
 
 }

@@ -32,9 +32,11 @@ public record WaitRequest(StepKind kind, List<WaitStep> steps, WaitTime time, @N
 	 * Convert the wait to the JSON that {@code suspend-attempts.sql} reads.
 	 * @param deadline the time after which the job does not continue, {@code null} for
 	 * none
+	 * @param afterRollback whether a step before the wait was rolled back, and not taken
+	 * again
 	 * @return the wait as JSON
 	 */
-	public String json(@Nullable Instant deadline) {
+	public String json(@Nullable Instant deadline, boolean afterRollback) {
 		Duration delay = this.time.delay();
 		Duration recheck = this.time.recheck();
 		ObjectNode json = JsonNodeFactory.instance.objectNode()
@@ -42,7 +44,8 @@ public record WaitRequest(StepKind kind, List<WaitStep> steps, WaitTime time, @N
 			.put("until", Objects.toString(this.time.until(), null))
 			.put("delayMs", (delay != null) ? delay.toMillis() : null)
 			.put("recheckMs", (recheck != null) ? recheck.toMillis() : null)
-			.put("deadline", Objects.toString(deadline, null));
+			.put("deadline", Objects.toString(deadline, null))
+			.put("afterRollback", afterRollback);
 		ArrayNode list = json.putArray("steps");
 		this.steps.forEach((step) -> list.addObject()
 			.put("name", step.name())
@@ -52,6 +55,10 @@ public record WaitRequest(StepKind kind, List<WaitStep> steps, WaitTime time, @N
 			json.put("event", this.event.name())
 				.put("answerSchema", this.event.answerSchema())
 				.putRawValue("filter", new RawValue(this.event.filter()));
+			AskedQuestion question = this.event.question();
+			if (question != null) {
+				json.put("questionId", question.id().toString()).putRawValue("question", new RawValue(question.json()));
+			}
 		}
 		return json.toString();
 	}
@@ -81,12 +88,24 @@ public record WaitRequest(StepKind kind, List<WaitStep> steps, WaitTime time, @N
 	 * @param name its name
 	 * @param filter the values its payload must have, as a JSON object by JSON pointer
 	 * @param answerSchema the JSON Schema of a signal, {@code null} for any other event
+	 * @param question the question that it answers, {@code null} for none
 	 */
-	public record AwaitedEvent(String name, String filter, @Nullable String answerSchema) {
+	public record AwaitedEvent(String name, String filter, @Nullable String answerSchema,
+			@Nullable AskedQuestion question) {
 
 		static boolean isSignal(String event) {
 			return event.startsWith("workhorse.signal/");
 		}
+
+	}
+
+	/**
+	 * What a step asks.
+	 *
+	 * @param id identifies this asking
+	 * @param json the content
+	 */
+	public record AskedQuestion(UUID id, String json) {
 
 	}
 

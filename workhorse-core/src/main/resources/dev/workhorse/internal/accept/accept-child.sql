@@ -31,8 +31,8 @@ run as (
   returning job_id, run_at, placed_at
 ),
 step as (
-  insert into workhorse.checkpoint (job_id, name, seq, child_id, stored_at)
-  select parent.job_id, :child_name, 0, run.job_id, run.placed_at
+  insert into workhorse.checkpoint (job_id, fence, name, seq, child_id, stored_at)
+  select parent.job_id, :fence, :child_name, 0, run.job_id, run.placed_at
   from run
   cross join parent
 )

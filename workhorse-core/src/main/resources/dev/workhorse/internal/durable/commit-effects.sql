@@ -15,7 +15,7 @@ with held as materialized (
   )
 ),
 new_checkpoint as not materialized (
-  select job_id, name, seq, cast(value as jsonb) as value, value_text from held
+  select job_id, fence, name, seq, cast(value as jsonb) as value, value_text from held
 ),
 inserted as (
   \ir insert-checkpoint.part.sql

@@ -1,7 +1,7 @@
 -- Resolves a handler's wait for an event or signal, if the attempt still has its lease. The wait receives the first
 -- matching event that was emitted after the job was accepted and before the timeout, and that no other wait of the job
 -- has received. Without such an event, the wait times out if its time is over, and otherwise stays open. The result is
--- stored in job_wait and never changes.
+-- stored in job_wait and never changes. :may_time_out is false for a question that may still get an answer.
 -- A signal that a person entered (event.discardable) must be validated first. It is returned with unchecked = true and
 -- not stored, until the caller passes its id as :checked_id.
 -- Also records that the job's type awaits this event, unless that was recorded in the last 30 days. The clean-up then
@@ -59,7 +59,7 @@ decided as (
   join workhorse.job on job.id = held.job_id
   cross join moment
   left join found on true
-  where coalesce(not found.unchecked, exists (select from known where known.until <= moment.at))
+  where coalesce(not found.unchecked, exists (select from known where known.until <= moment.at and :may_time_out))
   on conflict (job_id, name) do update
   set ended_at = excluded.ended_at,
       event_id = excluded.event_id,

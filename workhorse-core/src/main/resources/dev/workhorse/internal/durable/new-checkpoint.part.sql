@@ -2,7 +2,7 @@
 -- Expects held (job_id), which has a row if the attempt still has its lease.
 new_checkpoint as not materialized (
   select
-    held.job_id, cast(:name as text) as name, cast(:seq as integer) as seq, cast(:value as jsonb) as value,
-    cast(:value_text as text) as value_text
+    held.job_id, cast(:fence as bigint) as fence, cast(:name as text) as name, cast(:seq as integer) as seq,
+    cast(:value as jsonb) as value, cast(:value_text as text) as value_text
   from held
 )

@@ -22,6 +22,9 @@ select
       cast(job.options ->> 'maxAttempts' as integer)
     )
   end as max_attempts,
+  case
+    when coalesce(job_run.attempt, job_outcome.attempt) > 1 then workhorse.attempts_before_progress(job.id)
+  end as attempts_before_progress,
   coalesce(job_run.state, job_outcome.state) as state,
   coalesce(job_run.attempt, job_outcome.attempt) as attempt,
   coalesce((select times from workhorse.postponement(job.id)), 0) as postponements,

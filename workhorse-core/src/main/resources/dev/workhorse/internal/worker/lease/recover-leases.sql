@@ -35,7 +35,7 @@ held as materialized (
 ),
 judged as materialized (
   select
-    held.*, step.stored as advanced, held.ahead and not step.stored as unbegun,
+    held.*, step.advanced, held.ahead and not step.stored as unbegun,
     case
       when held.ahead and not step.stored and held.purge_request is not null then 'cancelled'
       else held.overruled
@@ -49,12 +49,10 @@ judged as materialized (
   from held
   cross join moment
   cross join lateral (
-    select exists (
-      select
-      from workhorse.checkpoint
-      where checkpoint.job_id = held.job_id
-        and checkpoint.stored_at >= held.started_at
-    ) as stored
+    select count(*) > 0 as stored, count(*) > count(checkpoint.failure_of) as advanced
+    from workhorse.checkpoint
+    where checkpoint.job_id = held.job_id
+      and checkpoint.stored_at >= held.started_at
   ) as step
 ),
 putting_back as (
@@ -101,6 +99,7 @@ event as (
   select
     taken.job_id, taken.at, 'lease-expired', taken.attempt,
     jsonb_build_object('worker', taken.worker, 'fence', taken.fence)
+      || case when taken.unbegun and not taken.suspended then cast('{"uncounted": true}' as jsonb) else '{}' end
   from taken
   returning job_id
 )

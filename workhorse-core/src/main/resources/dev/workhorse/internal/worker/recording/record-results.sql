@@ -81,6 +81,7 @@ event as (
     again.job_id, (select moment.at from moment),
     case when again.reason = 'released' then 'attempt-released' else 'attempt-failed' end, again.attempt,
     coalesce(again.error, '{}') || jsonb_build_object('startedAt', again.started_at, 'dueAt', again.run_at)
+      || case when again.reason = 'retried' then jsonb_build_object('fence', again.fence) else '{}' end
   from again
 )
 select job_id, fence, state as ending, coalesce(next_id, failure_job_id) is not null as followed, watched from ended

@@ -49,7 +49,8 @@ suspended as (
 ),
 wait as (
   insert into workhorse.job_wait (
-    job_id, name, kind, seq, fence, since, until, child_id, event, filter, emitted_from, answer_schema
+    job_id, name, kind, seq, fence, since, until, child_id, event, filter, emitted_from, answer_schema, question_id,
+    question, after_rollback
   )
   select
     suspended.job_id, step.name, suspended.wait ->> 'kind', step.seq, suspended.fence, moment.at, suspended.until,
@@ -58,7 +59,8 @@ wait as (
       when suspended.wait ->> 'kind' = 'event'
       then (select job.created_at from workhorse.job where job.id = suspended.job_id)
     end,
-    suspended.wait ->> 'answerSchema'
+    suspended.wait ->> 'answerSchema', cast(suspended.wait ->> 'questionId' as uuid), suspended.wait -> 'question',
+    cast(suspended.wait ->> 'afterRollback' as boolean)
   from suspended
   cross join moment
   cross join lateral jsonb_to_recordset(suspended.wait -> 'steps') as step (name text, seq integer, child uuid)
@@ -67,7 +69,8 @@ wait as (
       child_id = excluded.child_id,
       event = excluded.event,
       filter = excluded.filter,
-      answer_schema = excluded.answer_schema
+      answer_schema = excluded.answer_schema,
+      after_rollback = excluded.after_rollback
 ),
 follow_up as (
   insert into workhorse.follow_up (job_id, kind)

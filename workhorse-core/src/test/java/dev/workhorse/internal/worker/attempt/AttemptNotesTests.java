@@ -6,6 +6,7 @@ import java.util.Collections;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.workhorse.internal.json.JsonText;
+import dev.workhorse.internal.sql.StorableText;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,7 +31,7 @@ class AttemptNotesTests {
 
 	@Test
 	void textLosesNulAndHalvesOfSurrogatePairs() {
-		assertThat(AttemptError.sanitizeAndTruncate("\0a😀😀", 5)).isEqualTo("\uFFFDa😀\uFFFD…");
+		assertThat(StorableText.of("\0a😀😀", 5)).isEqualTo("\uFFFDa😀\uFFFD…");
 	}
 
 	@Test

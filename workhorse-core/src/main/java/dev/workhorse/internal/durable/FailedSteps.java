@@ -1,0 +1,217 @@
+package dev.workhorse.internal.durable;
+
+import java.io.IOException;
+import java.sql.Types;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.WeakHashMap;
+import java.util.stream.Stream;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.workhorse.handler.LeaseLostException;
+import dev.workhorse.internal.api.PrintableText;
+import dev.workhorse.internal.observation.Causes;
+import dev.workhorse.internal.sql.DisplayText;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.RollbackWatch;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Keeps the failures of checkpoints and effects that a handler has moved past, so that it
+ * takes the same path in each run. A step may be tried several times, and each failed try
+ * is a row beside the step's value. The handler's thread calls this class, except that a
+ * timeout describes its error on another.
+ */
+public final class FailedSteps {
+
+	private static final SqlStatement COMMIT_FAILURE = SqlStatement.load(FailedSteps.class, "commit-failure.sql");
+
+	/** Stands between the step's name and the number of its try in the name of a row. */
+	private static final char SEPARATOR = '\u001f';
+
+	private final DurableExecution durable;
+
+	private final AttemptSteps steps;
+
+	private final RollbackWatch rollbacks = new RollbackWatch();
+
+	private final Map<String, Integer> passedTriesByStep = new HashMap<>();
+
+	/** Weak, because an import can catch more exceptions than fit into the heap. */
+	private final Map<Throwable, String> rowsByException = new WeakHashMap<>();
+
+	/** The failure that the handler has been given since its last step. */
+	private volatile @Nullable FailedTry latest;
+
+	FailedSteps(DurableExecution durable, AttemptSteps steps) {
+		this.durable = durable;
+		this.steps = steps;
+	}
+
+	void beginRun() {
+		this.passedTriesByStep.clear();
+		this.latest = null;
+	}
+
+	/**
+	 * Return the stored failure of a step's next try.
+	 * @return the exception for the step to throw, {@code null} if that try has none
+	 */
+	@Nullable Exception replayNextTry(String step) {
+		FailedTry last = this.latest;
+		boolean followsLast = last != null && last.step.equals(step);
+		String row = rowName(step, passedTries(step) + ((followsLast) ? 2 : 1));
+		Step stored = this.steps.storedSteps().findFailure(row);
+		if (stored == null) {
+			return null;
+		}
+		moveOn();
+		this.steps.replay().pass(stored);
+		Exception copy = read(step, stored);
+		remember(copy, row);
+		onThrown(new FailedTry(step, row, null));
+		return copy;
+	}
+
+	private Exception read(String step, Step stored) {
+		String json = Objects.requireNonNull(this.durable.loadStepValue(this.steps.scope().lease().jobId(), stored));
+		try {
+			return this.durable.exceptions()
+				.read(json, (missing) -> this.steps.log(("The stored failure of step '%s' "
+						+ "lacks its %s. If the handler needs that, catch the exception inside the work, and return a value")
+					.formatted(step, missing)));
+		}
+		catch (IOException ex) {
+			throw this.steps.halts().hold(Hold.atUnreadableFailure(step, ex));
+		}
+	}
+
+	void onWorkFailed(String step, Exception exception) {
+		onThrown(new FailedTry(step, rowName(step, passedTries(step) + 1), exception));
+	}
+
+	// A transaction that is tried again must meet the failures that it had moved past
+	// again. The one that has ended it is used up.
+	private void onThrown(FailedTry failed) {
+		this.latest = failed;
+		this.rollbacks.afterRollback(() -> {
+			if (failed.passed) {
+				this.passedTriesByStep.merge(failed.step, -1, Integer::sum);
+			}
+		});
+	}
+
+	/**
+	 * Note that the handler takes a step or emits. If the work of its last step has
+	 * thrown, store that exception first, where no rollback removes it.
+	 */
+	void moveOn() {
+		FailedTry failed = this.latest;
+		if (failed == null) {
+			return;
+		}
+		if (failed.unstored != null) {
+			store(failed, failed.unstored);
+			failed.unstored = null;
+		}
+		failed.passed = true;
+		this.passedTriesByStep.merge(failed.step, 1, Integer::sum);
+		this.latest = null;
+	}
+
+	private void store(FailedTry failed, Exception exception) {
+		String what = "the failure of step '%s'".formatted(failed.step);
+		if (this.steps.hasLostJobOwnership()) {
+			// The work may only have been interrupted, by a timeout or a shutdown.
+			throw new LeaseLostException(what);
+		}
+		String json;
+		try {
+			json = this.durable.exceptions().write(exception);
+		}
+		catch (IOException ex) {
+			throw this.steps.halts()
+				.halt(new IllegalStateException(
+						PrintableText.of(("The handler cannot go on, because %s cannot be stored. "
+								+ "Catch the exception inside the work, and return a value. %s")
+							.formatted(what, ex)),
+						exception));
+		}
+		Step row = Step.failure(failed.row, this.steps.storedSteps().nextSeq(), json);
+		MapSqlParameterSource values = row.values(this.steps.scope().lease(), String.class)
+			.addValue("value", DisplayText.of(json), Types.VARCHAR)
+			.addValue("failure_of", failed.step);
+		Effect effect = new Effect(what, COMMIT_FAILURE, values, null);
+		this.steps.runUnderLease(() -> this.steps.effects().store(effect));
+		this.steps.storedSteps().addEffect(row, this.steps.effects().areAllStored());
+		remember(exception, failed.row);
+	}
+
+	private int passedTries(String step) {
+		return this.passedTriesByStep.getOrDefault(step, 0);
+	}
+
+	private static String rowName(String step, int number) {
+		return step + SEPARATOR + number;
+	}
+
+	private synchronized void remember(Exception exception, String row) {
+		this.rowsByException.put(exception, row);
+	}
+
+	/**
+	 * The rows of the stored failures that an error is, wraps or has suppressed.
+	 */
+	private synchronized List<String> rowsIn(Throwable error) {
+		if (this.rowsByException.isEmpty()) {
+			return List.of();
+		}
+		return Causes.of(error)
+			.stream()
+			.flatMap((cause) -> Stream.concat(Stream.of(cause), Stream.of(cause.getSuppressed())))
+			.map(this.rowsByException::get)
+			.filter(Objects::nonNull)
+			.toList();
+	}
+
+	/**
+	 * Whether each further attempt would end with this error too, because it comes from a
+	 * stored failure, and no work has failed since.
+	 */
+	public boolean isFinal(Throwable error) {
+		FailedTry last = this.latest;
+		return (last == null || last.unstored == null) && !rowsIn(error).isEmpty();
+	}
+
+	/**
+	 * Tell {@code restart-waits.sql} which steps an operator's retry must run again.
+	 */
+	void addToErrorJson(Throwable error, ObjectNode stored) {
+		rowsIn(error).forEach((row) -> stored.withArrayProperty("fatalSteps").add(row));
+	}
+
+	private static final class FailedTry {
+
+		private final String step;
+
+		private final String row;
+
+		/** The exception of the work, until it is stored. */
+		private volatile @Nullable Exception unstored;
+
+		/** Whether the handler has taken another step since. */
+		private boolean passed;
+
+		FailedTry(String step, String row, @Nullable Exception unstored) {
+			this.step = step;
+			this.row = row;
+			this.unstored = unstored;
+		}
+
+	}
+
+}

@@ -1,0 +1,110 @@
+package dev.workhorse.internal.exceptions;
+
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.ObjectOutputStream;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+import dev.workhorse.internal.exceptions.PlainData.AsJson;
+import dev.workhorse.internal.json.BoundedJson;
+import dev.workhorse.internal.json.ReadBack;
+import dev.workhorse.payload.PayloadCodec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serializes an exception with its {@linkplain PlainData plain data}, and without stack
+ * traces. Any other member, such as a connection or a request with its credentials,
+ * becomes {@code null}.
+ */
+final class ExceptionOutput extends ObjectOutputStream {
+
+	private final PayloadCodec codec;
+
+	private final PlainData plainData = new PlainData();
+
+	private final Set<String> omittedClasses = new TreeSet<>();
+
+	ExceptionOutput(OutputStream bytes, PayloadCodec codec) throws IOException {
+		super(new Bounded(bytes));
+		this.codec = codec;
+		enableReplaceObject(true);
+	}
+
+	Set<String> omittedClasses() {
+		return this.omittedClasses;
+	}
+
+	@Override
+	protected @Nullable Object replaceObject(Object value) {
+		if (value instanceof StackTraceElement[]) {
+			return new StackTraceElement[0];
+		}
+		if (value instanceof Throwable) {
+			this.plainData.addFieldsOf(value.getClass());
+		}
+		if (PlainData.isSerialized(value.getClass())) {
+			return value;
+		}
+		// Kotlin and others have collections of their own.
+		if (value instanceof Map<?, ?> map) {
+			return new LinkedHashMap<>(map);
+		}
+		if (value instanceof Collection<?> values) {
+			return (values instanceof Set) ? new LinkedHashSet<>(values) : new ArrayList<>(values);
+		}
+		return (this.plainData.isWrittenAsJson(value.getClass())) ? toJsonOrOmit(value) : omit(value);
+	}
+
+	private @Nullable AsJson toJsonOrOmit(Object value) {
+		try {
+			String written = BoundedJson.of(this.codec, "exception", value, StoredExceptions.MAX_BYTES);
+			String json = new ReadBack(this.codec).exactJson(value, written, value.getClass(), () -> false);
+			this.codec.read(json, value.getClass());
+			return new AsJson(value.getClass().getName(), json);
+		}
+		catch (RuntimeException ex) {
+			// A record is plain data, so a copy without it would be wrong.
+			if (value instanceof Record) {
+				throw ex;
+			}
+			return omit(value);
+		}
+	}
+
+	private @Nullable AsJson omit(Object value) {
+		this.omittedClasses.add(value.getClass().getName());
+		return null;
+	}
+
+	private static final class Bounded extends FilterOutputStream {
+
+		private int size;
+
+		Bounded(OutputStream bytes) {
+			super(bytes);
+		}
+
+		@Override
+		public void write(int value) throws IOException {
+			write(new byte[] { (byte) value }, 0, 1);
+		}
+
+		@Override
+		public void write(byte[] bytes, int offset, int length) throws IOException {
+			if (length > StoredExceptions.MAX_BYTES - this.size) {
+				throw new IOException("The exception is larger than 512 KiB");
+			}
+			this.size += length;
+			this.out.write(bytes, offset, length);
+		}
+
+	}
+
+}

@@ -1,0 +1,59 @@
+package dev.workhorse.internal.exceptions;
+
+import java.io.Serializable;
+import java.net.URI;
+import java.util.HashSet;
+import java.util.Set;
+
+import org.springframework.core.ResolvableType;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Decides what a stored exception may contain, and so what is ever rebuilt from stored
+ * bytes. Exceptions, enums and the values and collections of the JDK and of Spring's HTTP
+ * package are serialized. A record, or an object of a class that an exception declares
+ * for a field, is {@linkplain AsJson written as JSON} instead. The application's mapper
+ * thus encrypts its fields, and its own serialization code never runs.
+ */
+final class PlainData {
+
+	private static final Set<String> PACKAGES = Set.of("java.lang", "java.math", "java.time", "java.util",
+			"org.springframework.http", "org.springframework.util");
+
+	/** The classes that the exceptions so far declare for their fields. */
+	private final Set<Class<?>> declaredClasses = new HashSet<>();
+
+	static boolean isSerialized(Class<?> type) {
+		return Serializable.class.isAssignableFrom(type) && (Throwable.class.isAssignableFrom(type) || type.isArray()
+				|| Enum.class.isAssignableFrom(type) || type == URI.class || PACKAGES.contains(type.getPackageName()));
+	}
+
+	boolean isWrittenAsJson(Class<?> type) {
+		return type.isRecord() || (type != Object.class && this.declaredClasses.contains(type));
+	}
+
+	void addFieldsOf(Class<?> exception) {
+		ReflectionUtils.doWithFields(exception, (field) -> add(ResolvableType.forField(field)));
+	}
+
+	private void add(ResolvableType type) {
+		if (type.isArray()) {
+			add(type.getComponentType());
+			return;
+		}
+		this.declaredClasses.add(type.toClass());
+		for (Class<?> argument : type.resolveGenerics(Object.class)) {
+			this.declaredClasses.add(argument);
+		}
+	}
+
+	/**
+	 * Stands in for a member of an exception.
+	 *
+	 * @param type the name of its class
+	 * @param json its value
+	 */
+	record AsJson(String type, String json) implements Serializable {
+	}
+
+}
