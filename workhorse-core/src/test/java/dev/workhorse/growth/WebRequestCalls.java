@@ -205,6 +205,7 @@ final class WebRequestCalls {
 		call("signal", () -> workflows.signal(first, "approved", this.id));
 		assertThat(call("sentSignals", () -> workflows.sentSignals(first, null, 50)).items()).hasSize(1);
 		call("signalWait", () -> workflows.signalWait(first));
+		assertThat(call("question", () -> workflows.question(first))).isEmpty();
 		call("enqueue after", () -> this.node.queue().enqueue("other", "", EnqueueOptions.defaults().afterEnd(first)));
 		assertThat(call("dependents", () -> workflows.dependents(first).toList())).hasSize(1);
 		EnqueueRequest request = new EnqueueRequest("other", "");

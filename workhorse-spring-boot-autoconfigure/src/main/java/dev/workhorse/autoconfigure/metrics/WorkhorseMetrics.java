@@ -81,7 +81,7 @@ final class WorkhorseMetrics implements WorkhorseListener {
 
 	@Override
 	public void onSignal(UUID jobId, String name, RequestOutcome outcome) {
-		incrementCounter("workhorse.signals", "Decisions on signals", 1, "outcome", outcome.label());
+		incrementCounter("workhorse.signals", "Decisions on signals and answers", 1, "outcome", outcome.label());
 	}
 
 	@Override

@@ -1,198 +1,219 @@
 package dev.workhorse.autoconfigure.actuate;
 
-import java.io.UncheckedIOException;
-import java.net.ConnectException;
-import java.util.List;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Semaphore;
-import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
 
-import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
-import dev.workhorse.autoconfigure.internal.endpoint.TestRoutes;
-import dev.workhorse.autoconfigure.internal.endpoint.route.ValueMasker;
-import dev.workhorse.handler.JobContext;
-import dev.workhorse.handler.JobHandler;
-import dev.workhorse.handler.KeepLog;
-import dev.workhorse.internal.maintenance.Maintenance;
-import dev.workhorse.internal.maintenance.RetentionSettings;
+import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.Audit;
-import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
+import dev.workhorse.workflow.Question;
+import dev.workhorse.workflow.Workflows;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.SpringBootConfiguration;
-import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * What is this import doing, which jobs failed with a message, and what was the outage?
+ * Tests for answering questions on the page, and from scripts.
  */
 @Tag(Kind.BROWSER)
 class QuestionsPageIntegrationTests {
 
 	@RegisterExtension
-	static final PageFixture page = new PageFixture(Shop.class, "workhorse.retention.interval=1h");
+	static final PageFixture page = new PageFixture(Console.class);
 
-	private static final Semaphore nextFile = new Semaphore(0);
+	private static final String MARKUP = "<b>Grace</b> Hopper";
 
-	private final Jobs jobs = page.bean(Jobs.class);
+	private static final Audit GRACE = new Audit("grace", "checked");
 
-	private final Queue queue = page.bean(Queue.class);
+	private static Workhorse worker;
+
+	private final Workflows workflows = page.bean(Workflows.class);
+
+	@BeforeAll
+	static void startTheNodeWithTheHandler() {
+		worker = Workhorse.builder(page.bean(DataSource.class))
+			.handler(HandlerDefinition.of("support.agent", Object.class, (ticket, job) -> {
+				Duration days = Duration.ofDays(3);
+				Decision first = job.ask("refund-1", new Refund(MARKUP, "A-1001", "DE89"), Decision.class, days);
+				Decision second = job.ask("refund-2", new Refund(MARKUP, "A-2002", "DE89"), Decision.class, days);
+				return first.euros() + " and " + second.euros();
+			}))
+			.build();
+		worker.start();
+	}
+
+	@AfterAll
+	static void stopTheNodeWithTheHandler() {
+		worker.stop(Duration.ZERO);
+	}
+
+	@AfterEach
+	void cancelOpenQuestions() {
+		this.workflows.signalWaits(null, 100)
+			.items()
+			.forEach((wait) -> page.bean(Jobs.class).cancel(wait.jobId(), GRACE));
+	}
 
 	@Test
-	void importShowsItsLinesWhileItRunsAndAfterItsSuccess() throws Exception {
-		UUID job = this.queue.enqueue("catalog.import", 1);
+	void questionStandsMaskedAboveItsFormAndStaysOpenAfterADiscardedAnswer() throws Exception {
+		UUID job = enqueue();
+		awaitQuestion(job, "refund-1");
+		Browser browser = page.open("signals");
+		assertThat(browser.awaitText("A-1001")).contains(MARKUP, "refund-1").doesNotContain("DE89", "question/");
+		page.inspect("questions");
+		browser.click("Answer…");
+		browser.fill("euros", "-1");
+		assertThat(browser.run("document.querySelector('dialog').innerText").asText())
+			.containsSubsequence("T-17", "Question", "A-1001", "euros")
+			.contains(MARKUP)
+			.doesNotContain("DE89");
+		page.confirm("Send the answer");
+		browser.awaitText("Refused: 'euros' must not be negative. The job keeps waiting.");
+		page.inspect("question-refused");
+		browser.fill("euros", "40");
+		browser.click("Send the answer");
+		browser.awaitText("The answer was sent.");
+		awaitQuestion(job, "refund-2");
+		String shown = page.open("job/" + job).awaitText("A-2002");
+		page.inspect("question-job");
+		assertThat(browser.run("document.querySelector('.timeline').innerText").asText()).containsSubsequence(
+				"Answer to refund-1 sent, and discarded", "Question refund-1 answered", "by ada", "40");
+		assertThat(shown)
+			.contains("Waiting for the answer to the question refund-2", MARKUP, "Waiting for an answer: refund-1")
+			.doesNotContain("DE89", "question/");
+	}
+
+	@Test
+	void staleFormDoesNotAnswerTheNextQuestion() throws Exception {
+		UUID job = enqueue();
+		UUID first = awaitQuestion(job, "refund-1");
 		Browser browser = page.open("job/" + job);
+		browser.click("Answer…");
+		browser.fill("euros", "2");
+		this.workflows.answer(first, new Decision(1), GRACE);
+		UUID second = awaitQuestion(job, "refund-2");
+		page.confirm("Send the answer");
+		browser.awaitText("Not sent: grace has already answered.");
+		browser.fill("euros", "1");
+		browser.click("Send the answer");
+		browser.awaitText("Not sent again: grace has already answered the same.");
+		assertThat(this.workflows.question(job).map(Question::id)).contains(second);
+	}
+
+	@Test
+	void questionOfAJobThatIsNotWaitingCanBeAnswered() throws Exception {
+		UUID job = enqueue();
+		awaitQuestion(job, "refund-1");
+		Jobs jobs = page.bean(Jobs.class);
+		jobs.pause("default", GRACE);
 		try {
-			assertThat(browser.awaitText("Imported row 120")).contains("has been running", "last 100 of 121 lines")
-				.doesNotContain("hunter2");
-			assertThat(browser.run("document.querySelector('.job-log pre').scrollTop").asInt()).isPositive();
-			page.inspect("log-running");
+			jobs.runNow(job, GRACE);
+			assertThat(page.open("job/" + job).awaitText("A-1001")).contains("Answer…");
 		}
 		finally {
-			nextFile.release();
+			jobs.resume("default");
 		}
-		// The page reads the state, the log and the timeline in this order, so only the
-		// state shows that all three are final.
-		assertThat(browser.awaitText("catalog.import succeeded")).contains("Attempt 1 succeeded", "Import complete");
 	}
 
 	@Test
-	void linesOfAFailureAreShownOnceWithItsError() throws Exception {
-		UUID job = await(JobState.FAILED, this.queue.enqueue("crm.sync", "Down"));
-		assertThat(page.open("job/" + job).awaitText("Calling the CRM")).containsOnlyOnce("Calling the CRM");
+	void scriptReadsAQuestionAndAnswersItById() throws Exception {
+		UUID job = enqueue();
+		UUID first = awaitQuestion(job, "refund-1");
+		assertThat(send(request("signal-waits/" + job)))
+			.contains("\"questionId\":\"" + first, "\"question\":{", "A-1001", "answerSchema")
+			.doesNotContain("DE89");
+		assertThat(post("jobs/" + job + "/signals", "'signal': 'refund-1', 'payload': {'euros': 1}")).startsWith("400")
+			.contains("question");
+		assertThat(answer(first, "{'euros': 'all'}")).startsWith("400").contains("'payload.euros' must be");
+		assertThat(answer(job, "{'euros': 1}")).startsWith("404");
+		assertThat(answer(first, "{'euros': 1}")).contains("accepted");
+		UUID second = awaitQuestion(job, "refund-2");
+		assertThat(answer(first, "{'euros': 1}")).contains("replayed");
+		assertThat(answer(first, "{'euros': 2}")).contains("conflict");
+		page.bean(Jobs.class).cancel(job, GRACE);
+		Polling.await("the cancellation")
+			.until(() -> page.bean(Jobs.class).find(job).orElseThrow().finishedAt() != null);
+		assertThat(answer(second, "{'euros': 2}")).contains("already-finished");
+		new JdbcTemplate(page.bean(DataSource.class))
+			.update("update workhorse.job_wait set until = since where question_id = ?", second);
+		assertThat(answer(second, "{'euros': 2}")).contains("timed-out");
 	}
 
-	@Test
-	void searchLeadsToTheJobsWithAnErrorMessageAndActsOnThem() throws Exception {
-		await(JobState.FAILED, this.queue.enqueue("crm.sync", "429"));
-		await(JobState.FAILED, this.queue.enqueue("crm.sync", "403"));
-		await(JobState.FAILED, this.queue.enqueue("crm.sync", "secret"));
-		await(JobState.FAILED, this.queue.enqueue("crm.sync", "Down"));
-		Browser browser = page.open("jobs");
-		browser.awaitText("crm.sync");
-		browser.fill("Search", "quota exceeded");
-		browser.click("Search");
-		assertThat(browser.awaitText("Show 2 jobs with this text in an error message")).contains("No jobs found");
-		page.inspect("error-search-offer");
-		browser.click("Show 2 jobs");
-		assertThat(browser.awaitText("2 jobs found")).contains("in error messages", "error message matches")
-			.doesNotContain("Erase data");
-		page.inspect("error-search");
-		browser.click("Dismiss…");
-		browser.awaitText("Dismiss 2 jobs?");
-		browser.click("Go back");
-		browser.run("document.querySelector('tbody [type=checkbox]').click()");
-		browser.click("Erase data…");
-		browser.awaitText("Erase 1 job?");
+	private static UUID enqueue() {
+		return page.bean(Queue.class).enqueue("support.agent", Map.of("ticket", "T-17"));
 	}
 
-	@Test
-	void thoseWhoMayNotSeeValuesGetNoLinesAndNoSearchInErrors() {
-		UUID job = await(JobState.FAILED, this.queue.enqueue("crm.sync", "Down"));
-		Workhorse workhorse = page.bean(Workhorse.class);
-		ValueMasker hidden = new ValueMasker(List.of(), false);
-		assertThat(new JsonMapper().valueToTree(TestRoutes.get(workhorse, hidden, "diagnoses/" + job)).at("/log/lines"))
-			.hasToString("[\"******\"]");
-		assertThatExceptionOfType(InvalidEndpointRequestException.class)
-			.isThrownBy(() -> TestRoutes.get(workhorse, hidden, "search", Map.of("q", "down", "onlyInErrors", "true")))
-			.withMessageContaining("show-values");
+	private UUID awaitQuestion(UUID job, String name) {
+		return Polling.await(name)
+			.until(() -> this.workflows.question(job).filter((question) -> question.name().equals(name)),
+					Optional::isPresent)
+			.orElseThrow()
+			.id();
 	}
 
-	@Test
-	void historyNamesTheErrorsOfJobsThatRetentionHasRemoved() throws Exception {
-		UUID job = await(JobState.SUCCEEDED, this.queue.enqueue("invoice.capture", 1));
-		Polling.await("its removal").until(() -> {
-			new Maintenance(page.bean(DataSource.class), "workhorse", RetentionSettings.DEFAULTS).run();
-			return this.jobs.find(job).isEmpty();
-		});
-		Browser browser = page.open("overview?last=7d");
-		assertThat(browser.awaitText("2 × UncheckedIOException caused by ConnectException"))
-			.contains("jobs that retention has removed")
-			.doesNotContain("Connection refused");
-		page.inspect("history-errors");
-		browser.run("document.querySelector('[aria-label=\"2 failed attempts, invoice.capture\"]').click()");
-		assertThat(browser.awaitText("Retention has removed the jobs of this period"))
-			.contains("2 × UncheckedIOException caused by ConnectException");
-		page.inspect("history-removed");
+	private static String answer(UUID question, String payload) throws Exception {
+		return post("questions/" + question, "'action': 'answer', 'payload': " + payload);
 	}
 
-	@Test
-	void searchWithoutAResultOffersNoErasure() throws Exception {
-		Browser browser = page.open("jobs?tag=customer:nobody");
-		browser.awaitText("No jobs found");
-		Polling.await("the count of the erasure")
-			.until(() -> browser
-				.run("performance.getEntriesByType('resource').some(({ name }) => name.includes('bulk-actions/'))")
-				.asBoolean());
-		assertThat(browser.text()).doesNotContain("Erase data");
+	private static String post(String path, String members) throws Exception {
+		return send(request(path).header("Content-Type", "application/json")
+			.POST(HttpRequest.BodyPublishers.ofString(("{" + members + "}").replace('\'', '"'))));
 	}
 
-	@Test
-	void rowOmitsAKeyThatIsOnlyBullets() throws Exception {
-		this.queue.enqueue("keyed", 1, EnqueueOptions.idempotencyKey("short"));
-		this.queue.enqueue("keyed", 2, EnqueueOptions.idempotencyKey("order-4711-of-customer-7"));
-		assertThat(page.open("jobs?type=keyed").awaitText("2 jobs found")).contains("key orde").doesNotContain("•");
+	private static HttpRequest.Builder request(String path) {
+		String port = page.context().getEnvironment().getProperty("local.server.port");
+		return HttpRequest.newBuilder(URI.create("http://localhost:%s/actuator/workhorse/%s".formatted(port, path)));
 	}
 
-	@Test
-	void timeInAPausedQueueIsNoWaitForATurn() throws Exception {
-		this.jobs.pause("held", new Audit("ada", "maintenance"));
-		UUID job = this.queue.enqueue("crm.sync", "Down", EnqueueOptions.defaults().queue("held"));
-		assertThat(page.open("job/" + job).awaitText("Waiting to start")).contains("paused").doesNotContain("its turn");
+	private static String send(HttpRequest.Builder request) throws Exception {
+		HttpResponse<String> response = HttpClient.newHttpClient()
+			.send(request.build(), HttpResponse.BodyHandlers.ofString());
+		return response.statusCode() + " " + response.body();
 	}
 
-	private UUID await(JobState state, UUID job) {
-		Polling.await(state.label()).until(() -> this.jobs.find(job).orElseThrow().state() == state);
-		return job;
+	record Refund(String customer, String order, String iban) {
 	}
 
-	@SpringBootConfiguration
+	record Decision(int euros) {
+
+		Decision {
+			Assert.isTrue(euros >= 0, "'euros' must not be negative");
+		}
+
+	}
+
+	@SpringBootConfiguration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
-	static class Shop {
-
-		@JobHandler(value = "catalog.import", keepLog = KeepLog.ALWAYS, transactional = true)
-		void importCatalog(JobContext job) throws InterruptedException {
-			IntStream.rangeClosed(1, 119).forEach((row) -> job.log("Imported row " + row));
-			job.log("Signed in with the secret hunter2");
-			job.log("Imported row 120");
-			nextFile.acquire();
-			job.log("Import complete");
-		}
-
-		@JobHandler(value = "crm.sync", maxAttempts = 1, keepLog = KeepLog.ALWAYS)
-		void sync(String answer, JobContext job) {
-			job.log("Calling the CRM");
-			throw new IllegalStateException((answer.equals("Down")) ? answer : answer + ": Quota exceeded");
-		}
-
-		@JobHandler(value = "invoice.capture", retryPolicy = "fixed:PT0.01S", succeededRetention = "PT0S")
-		void capture(JobContext job) {
-			if (job.attempt() < 3) {
-				throw new UncheckedIOException(new ConnectException("Connection refused"));
-			}
-		}
+	static class Console {
 
 		@Bean
-		SanitizingFunction secrets() {
-			return (data) -> (data.getKey().startsWith("error.") && String.valueOf(data.getValue()).contains("secret"))
-					? data.withSanitizedValue() : data;
+		SanitizingFunction ibans() {
+			return SanitizingFunction.sanitizeValue().ifKeyEndsWith("iban");
 		}
 
 	}

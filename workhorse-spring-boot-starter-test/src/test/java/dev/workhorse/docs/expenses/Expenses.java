@@ -3,6 +3,7 @@ package dev.workhorse.docs.expenses;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -23,7 +24,7 @@ import dev.workhorse.workflow.Workflows;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
 /**
- * The manual's examples of results, signals and batch handlers.
+ * The manual's examples of results, questions, signals and batch handlers.
  */
 @SpringBootApplication(proxyBeanMethods = false)
 class Expenses {
@@ -48,22 +49,40 @@ class Expenses {
 	}
 	// end::await[]
 
-	// tag::signal[]
+	// tag::ask[]
 	@JobHandler
 	Decision review(Expense expense, JobContext job) {
 		if (expense.euros() < 100) {
 			return Decision.APPROVED;
 		}
 		try {
-			return job.awaitSignal("review", Decision.class, Duration.ofDays(3));
+			return job.ask("review", expense, Decision.class, Duration.ofDays(3));
 		}
 		catch (WaitTimeoutException ex) {
 			throw new PermanentFailureException("Nobody reviewed the expense", ex);
 		}
 	}
+	// end::ask[]
 
-	void decide(UUID jobId, Decision decision, Audit audit) {
-		this.workflows.signal(jobId, "review", decision, SignalOptions.idempotencyKey("review").audit(audit));
+	// tag::answer[]
+	Optional<ReviewForm> show(UUID jobId) {
+		return this.workflows.question(jobId)
+			.map((question) -> new ReviewForm(question.id(), question.content(Expense.class)));
+	}
+
+	void decide(UUID questionId, Decision decision, Audit audit) {
+		this.workflows.answer(questionId, decision, audit);
+	}
+	// end::answer[]
+
+	// tag::signal[]
+	@JobHandler
+	String reimburse(Reimbursement reimbursement, JobContext job) {
+		return job.awaitSignal("settled", String.class, Duration.ofDays(14));
+	}
+
+	void onBankMessage(UUID jobId, String messageId, String reference) {
+		this.workflows.signal(jobId, "settled", reference, SignalOptions.idempotencyKey(messageId));
 	}
 	// end::signal[]
 
@@ -92,6 +111,13 @@ class Expenses {
 
 	@JobType("expense.review")
 	record Expense(int euros) {
+	}
+
+	record ReviewForm(UUID questionId, Expense expense) {
+	}
+
+	@JobType("expense.reimburse")
+	record Reimbursement(int euros) {
 	}
 
 	@JobType("email.send")

@@ -9,6 +9,8 @@ import dev.workhorse.Queue;
 import dev.workhorse.docs.expenses.Expenses.Decision;
 import dev.workhorse.docs.expenses.Expenses.Email;
 import dev.workhorse.docs.expenses.Expenses.Expense;
+import dev.workhorse.docs.expenses.Expenses.Reimbursement;
+import dev.workhorse.docs.expenses.Expenses.ReviewForm;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobSearch;
@@ -18,9 +20,12 @@ import dev.workhorse.test.CrashTest;
 import dev.workhorse.test.JobFailedException;
 import dev.workhorse.test.JobTester;
 import dev.workhorse.testsupport.Kind;
+import dev.workhorse.workflow.AnswerRefusedException;
 import dev.workhorse.workflow.AwaitTimeoutException;
 import dev.workhorse.workflow.JobNotSucceededException;
+import dev.workhorse.workflow.Question;
 import dev.workhorse.workflow.SignalOptions;
+import dev.workhorse.workflow.SignalOutcome;
 import dev.workhorse.workflow.Workflows;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,7 +44,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
- * Tests for results, signals and batches in a test without workers.
+ * Tests for results, questions, signals and batches in a test without workers.
  */
 @JdbcTest
 @AutoConfigureWorkhorse(strict = true)
@@ -47,6 +52,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 class ExpensesIntegrationTests {
 
 	private static final Duration HOUR = Duration.ofHours(1);
+
+	private static final Audit GRACE = new Audit("grace", "Over budget");
 
 	@Autowired
 	private Expenses expenses;
@@ -66,11 +73,13 @@ class ExpensesIntegrationTests {
 	}
 
 	@CrashTest
-	void awaitTimesOutAtOnceUntilTheSignalIsSent() {
+	void awaitTimesOutAtOnceUntilTheQuestionIsAnswered() {
 		UUID job = this.queue.enqueue(new Expense(500));
 		assertThatExceptionOfType(AwaitTimeoutException.class)
 			.isThrownBy(() -> this.workflows.await(job, Decision.class, HOUR));
-		this.expenses.decide(job, Decision.REJECTED, new Audit("manager", "over budget"));
+		ReviewForm form = this.expenses.show(job).orElseThrow();
+		assertThat(form.expense()).isEqualTo(new Expense(500));
+		this.expenses.decide(form.questionId(), Decision.REJECTED, GRACE);
 		assertThat(this.workflows.awaitAsync(job, Decision.class, HOUR)).isCompletedWithValue(Decision.REJECTED);
 	}
 
@@ -87,11 +96,11 @@ class ExpensesIntegrationTests {
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	void signalThatTheJobNeverReadsIsNamed(CapturedOutput output) {
-		UUID job = this.queue.enqueue(new Expense(500));
+		UUID job = this.queue.enqueue(new Reimbursement(500));
 		this.workflows.signal(job, "withdraw", "by mistake");
 		this.jobs.runDue();
 		assertThat(output + this.jobs.toString()).as("while it can still read it").doesNotContain("without reading");
-		this.workflows.signal(job, "review", Decision.REJECTED);
+		this.expenses.onBankMessage(job, "m-1", "R-7");
 		this.jobs.runDue();
 		String unread = "(%s) succeeded without reading its signals [withdraw]".formatted(job);
 		assertThat(output).containsOnlyOnce(unread);
@@ -101,8 +110,8 @@ class ExpensesIntegrationTests {
 	@Test
 	void signalsOfAnErasedJobAreNotTakenForUnread(@Autowired Jobs operations) {
 		Audit audit = new Audit("grace", "test");
-		UUID job = this.queue.enqueue(new Expense(500));
-		this.expenses.decide(job, Decision.REJECTED, audit);
+		UUID job = this.queue.enqueue(new Reimbursement(500));
+		this.expenses.onBankMessage(job, "m-1", "R-7");
 		this.jobs.runDue();
 		operations.erase(JobSearch.all().among(List.of(job)), audit);
 		assertThat(this.jobs.toString()).doesNotContain("without reading");
@@ -112,37 +121,60 @@ class ExpensesIntegrationTests {
 	void wrongAnswerIsRefusedAsWithAWorker() {
 		UUID job = this.queue.enqueue(new Expense(500));
 		this.jobs.advance(HOUR);
-		SignalOptions typed = SignalOptions.defaults().refuseIfUnreadable();
+		UUID question = this.workflows.question(job).orElseThrow().id();
 		assertThatExceptionOfType(InvalidRequestException.class)
-			.isThrownBy(() -> this.workflows.signal(job, "review", "MAYBE", typed))
+			.isThrownBy(() -> this.workflows.answer(question, "MAYBE", GRACE))
 			.withMessageContaining("\"APPROVED\" or \"REJECTED\"");
-		this.workflows.signal(job, "review", "REJECTED", typed);
+		this.workflows.answer(question, "REJECTED", GRACE);
 		assertThat(this.workflows.await(job, Decision.class, HOUR)).isEqualTo(Decision.REJECTED);
+		assertThat(this.workflows.answer(question, Decision.REJECTED, GRACE)).isEqualTo(SignalOutcome.REPLAYED);
+		assertThat(this.jobs.toString()).doesNotContain("without reading");
 	}
 
 	@Test
+	void wrongSignalIsRefusedAsWithAWorker() {
+		UUID job = this.queue.enqueue(new Reimbursement(500));
+		this.jobs.advance(HOUR);
+		SignalOptions typed = SignalOptions.defaults().refuseIfUnreadable();
+		assertThatExceptionOfType(InvalidRequestException.class)
+			.isThrownBy(() -> this.workflows.signal(job, "settled", List.of(), typed))
+			.withMessageContaining("must be text");
+		this.workflows.signal(job, "settled", "R-7", typed);
+		assertThat(this.workflows.await(job, String.class, HOUR)).isEqualTo("R-7");
+	}
+
+	// tag::test[]
+	@Test
 	void largeExpenseWaitsForItsReview() {
 		UUID job = this.queue.enqueue(new Expense(500));
-		this.jobs.advance(Duration.ofDays(2)); // the handler starts, and waits
+		this.jobs.runDue(); // the handler starts, and asks
 
-		this.expenses.decide(job, Decision.REJECTED, new Audit("grace", "Over budget"));
+		Question question = this.workflows.question(job).orElseThrow();
+		this.workflows.answer(question.id(), Decision.REJECTED, new Audit("grace", "Over budget"));
 
 		Decision result = this.workflows.await(job, Decision.class, Duration.ofSeconds(1));
 		assertThat(result).isEqualTo(Decision.REJECTED);
 	}
+	// end::test[]
 
 	@Test
 	void expenseThatNobodyReviewsFails() {
-		this.queue.enqueue(new Expense(500));
-		this.jobs.ignoringFailures().advance(Duration.ofDays(4));
+		UUID job = this.queue.enqueue(new Expense(500));
+		this.jobs.advance(Duration.ofDays(2));
+		UUID question = this.expenses.show(job).orElseThrow().questionId();
+		this.jobs.ignoringFailures().advance(Duration.ofDays(2));
+		assertThatExceptionOfType(AnswerRefusedException.class)
+			.isThrownBy(() -> this.expenses.decide(question, Decision.APPROVED, GRACE))
+			.withMessageContaining("timed out");
 		assertThat(this.jobs).hasFailed(Expense.class).withError(PermanentFailureException.class);
 	}
 
 	@Test
 	void signalThatIsSentBeforeTheJobStartsIsKept() {
-		UUID job = this.queue.enqueue(new Expense(500));
-		this.workflows.signal(job, "review", Decision.REJECTED);
-		assertThat(this.workflows.await(job, Decision.class, HOUR)).isEqualTo(Decision.REJECTED);
+		UUID job = this.queue.enqueue(new Reimbursement(500));
+		this.expenses.onBankMessage(job, "m-1", "R-7");
+		this.expenses.onBankMessage(job, "m-1", "R-7");
+		assertThat(this.workflows.await(job, String.class, HOUR)).isEqualTo("R-7");
 	}
 
 	@Test

@@ -28,6 +28,8 @@ import dev.workhorse.test.AutoConfigureWorkhorse;
 import dev.workhorse.test.JobFailedException;
 import dev.workhorse.test.JobTester;
 import dev.workhorse.testsupport.Kind;
+import dev.workhorse.workflow.Question;
+import dev.workhorse.workflow.SignalOutcome;
 import dev.workhorse.workflow.Workflows;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -120,6 +122,20 @@ class EncryptedFieldsIntegrationTests {
 		assertThat(result(id)).isEqualTo("plain account, plain code");
 	}
 
+	@Test
+	void questionsAndAnswersAreEncryptedAndARepeatIsAReplay() {
+		UUID id = this.queue.enqueue("account.close", Map.of());
+		this.tester.runDue();
+		Question question = this.workflows.question(id).orElseThrow();
+		assertThat(question.content(SecretPayouts.Confirmation.class).code().value()).isEqualTo("plain question");
+		assertThat(answer(question)).isEqualTo(SignalOutcome.ACCEPTED);
+		assertThat(answer(question)).isEqualTo(SignalOutcome.REPLAYED);
+		assertThat(storedRows()).contains(encrypted("plain question"), encrypted("plain code"))
+			.doesNotContain("plain ");
+		this.tester.runDue();
+		assertThat(result(id)).isEqualTo("plain code");
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "", "Zoë \"李\" 🐎", "a\0b" })
 	void anyTextArrivesUnchanged(String text) {
@@ -203,6 +219,20 @@ class EncryptedFieldsIntegrationTests {
 	}
 
 	@Test
+	void nodeWithoutTheKeyOfAnAnswerOpensItsQuestionAgain() throws GeneralSecurityException {
+		UUID id = this.queue.enqueue("account.close", Map.of());
+		this.tester.runDue();
+		deploy(keysets.withNewPrimary());
+		answer(this.workflows.question(id).orElseThrow());
+		deploy(keysets.original());
+		this.tester.runDue();
+		deploy(keysets.withNewKey());
+		assertThat(answer(this.workflows.question(id).orElseThrow())).isEqualTo(SignalOutcome.ACCEPTED);
+		this.tester.runDue();
+		assertThat(result(id)).isEqualTo("plain code");
+	}
+
+	@Test
 	void plainValueOfAnEarlierJobCannotBeRead() {
 		UUID id = this.queue.enqueue("payout.send", Map.of("id", 7, "iban", IBAN));
 		assertThatExceptionOfType(JobFailedException.class).isThrownBy(this.tester::runDue)
@@ -270,6 +300,11 @@ class EncryptedFieldsIntegrationTests {
 		SecretCipher deployed = new SecretCipher(keyset);
 		willAnswer((call) -> deployed.encrypt(call.getArgument(0))).given(this.cipher).encrypt(any());
 		willAnswer((call) -> deployed.decrypt(call.getArgument(0))).given(this.cipher).decrypt(any());
+	}
+
+	private SignalOutcome answer(Question question) {
+		return this.workflows.answer(question.id(), new SecretPayouts.Confirmation(new Secret("plain code")),
+				new Audit("ada", "checked"));
 	}
 
 	private void confirm(UUID id) {

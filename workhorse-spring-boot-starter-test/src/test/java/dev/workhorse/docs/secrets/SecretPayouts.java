@@ -38,6 +38,12 @@ class SecretPayouts {
 		return new Secret(account.value() + ", " + confirmation.code().value());
 	}
 
+	@JobHandler("account.close")
+	Secret close(JobContext job) {
+		Confirmation asked = new Confirmation(new Secret("plain question"));
+		return job.ask("confirm", asked, Confirmation.class, Duration.ofDays(1)).code();
+	}
+
 	@JobHandler("account.check")
 	void check(Secret iban, JobContext job) {
 		job.log("Checking " + iban + ", which is " + iban.value());

@@ -48,7 +48,7 @@ function about({ about: values, questionExcerpt, tags }) {
   const asked = shownValues(questionExcerpt);
   return html`
     ${asked.length > 0 && html`<div class="about"><b>Asks</b>${firstValues(asked)}</div>`}
-    <div class="about">${firstValues(values)}<${Tags} tags=${tags} /></div>`;
+    <div class="about">${asked.length > 0 && values.length > 0 && html`<b>Job</b>`}${firstValues(values)}<${Tags} tags=${tags} /></div>`;
 }
 
 /** @type {{ name: string, kind?: string, cell: (row: Row) => unknown }[]} */
