@@ -67,6 +67,9 @@ final class Children {
 			Object answer = Handlers.call(claim,
 					(context) -> context.invokeChild(this.name, Program.PLAIN.type, parent.content, given));
 			Job known = parent.children.get(this.name);
+			if (Cancellations.stopped(world, claim, known == null, answer)) {
+				return;
+			}
 			if (!claim.hasLease()) {
 				world.reached("child without a lease");
 			}
@@ -81,7 +84,7 @@ final class Children {
 				child.parent = parent;
 				child.cancelWithParent = this.cancelWithParent;
 				parent.children.put(this.name, child);
-				claim.ahead = false;
+				claim.onNewStep();
 				world.now++;
 			}
 		}

@@ -3,7 +3,6 @@ package dev.workhorse.model;
 import java.util.HashMap;
 import java.util.Map;
 
-import dev.workhorse.handler.JobContext;
 import org.jspecify.annotations.Nullable;
 
 /** One claim of a job, until its handler has returned and its result is recorded. */
@@ -65,6 +64,9 @@ final class Claim {
 	/** Whether its handler has done the work of a checkpoint or an effect. */
 	boolean storedValue;
 
+	/** Whether its handler has seen its cancellation, and so may take new steps. */
+	boolean cleansUp;
+
 	int nextInstruction;
 
 	final Map<String, Object> uncommittedSteps = new HashMap<>();
@@ -88,12 +90,17 @@ final class Claim {
 	void end(Result result) {
 		if (this.result == null) {
 			this.result = result;
-			JobContext context = this.held.context();
-			if (result == Result.FAILED && !context.isCancelled() && !context.isLeaseLost()) {
+			if (result == Result.FAILED && !this.held.isCancelled() && !this.held.context().isLeaseLost()) {
 				this.node.failures++;
 				this.postpones = this.probe;
 			}
 		}
+	}
+
+	/** Its handler has committed a new step. */
+	void onNewStep() {
+		this.ahead = false;
+		this.job.onProgress();
 	}
 
 	boolean hasLease() {

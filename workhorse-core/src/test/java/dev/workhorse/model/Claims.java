@@ -47,7 +47,7 @@ final class Claims {
 			job.firstPlace = job.place;
 		}
 		boolean overdue = claim.options.deadlineTime() < claim.claimedAt;
-		boolean exhausted = job.attempts > job.maxAttempts;
+		boolean exhausted = job.attempts > job.lastAttempt();
 		if (payload == null) {
 			Violation.require(overdue || exhausted || job.crashes >= MAX_CRASHES || !claim.hasLease(),
 					"A job with attempts and time left runs", claim);

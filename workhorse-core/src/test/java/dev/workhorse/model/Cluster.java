@@ -2,8 +2,6 @@ package dev.workhorse.model;
 
 import java.util.List;
 
-import dev.workhorse.handler.JobContext;
-
 /** Steps of nodes and the clock. The promoter runs only when a step says so. */
 final class Cluster {
 
@@ -40,10 +38,9 @@ final class Cluster {
 					|| world.paused.contains(claim.options.queue());
 			Violation.require(!unwanted || !claim.awaitsSlot(), "A heartbeat releases jobs that must not begin", claim);
 			if (claim.handler.isRunning() && claim.result == null) {
-				JobContext context = claim.held.context();
-				Violation.expect(!claim.hasLease(), context.isLeaseLost(), "isLeaseLost()", claim);
+				Violation.expect(!claim.hasLease(), claim.held.context().isLeaseLost(), "isLeaseLost()", claim);
 				if (claim.hasLease()) {
-					Violation.expect(claim.job.cancelRequested, context.isCancelled(), "isCancelled()", claim);
+					Violation.expect(claim.job.cancelRequested, claim.held.isCancelled(), "isCancelled()", claim);
 				}
 			}
 		}

@@ -29,6 +29,19 @@ final class DurableSteps {
 		job.promoted = false;
 		job.suspended = true;
 		job.wait = wait;
+		job.onProgress();
+	}
+
+	static boolean isWaitNew(Job job) {
+		return !job.steps.containsKey(WAIT) && !job.received;
+	}
+
+	/** A wait that ends without a suspension is a new step. */
+	static void receive(Job job) {
+		if (isWaitNew(job)) {
+			job.onProgress();
+		}
+		job.received = true;
 	}
 
 	/** Allow jobs to resume that have nothing left to wait for. */
@@ -68,6 +81,9 @@ final class DurableSteps {
 			boolean transactional = claim.job.program == Program.TRANSACTIONAL;
 			Object answer = Handlers.call(claim,
 					(context) -> context.checkpoint("pay", String.class, () -> claim.name));
+			if (Cancellations.stopped(world, claim, stored == null, answer)) {
+				return;
+			}
 			if (!claim.hasLease()) {
 				// a transactional handler is refused at its commit, or has lost its
 				// session
@@ -89,7 +105,7 @@ final class DurableSteps {
 				claim.storedValue = true;
 				if (!transactional) {
 					claim.job.steps.put("pay", answer);
-					claim.ahead = false;
+					claim.onNewStep();
 				}
 				else {
 					claim.uncommittedSteps.put("pay", answer);
@@ -109,7 +125,10 @@ final class DurableSteps {
 				begun.set(true);
 				return claim.name;
 			}));
-			if (!claim.hasLease()) {
+			if (Cancellations.stopped(world, claim, stored == null, answer)) {
+				Violation.require(!begun.get(), "A cancelled handler begins no effect", claim);
+			}
+			else if (!claim.hasLease()) {
 				// A stepped node stores effects with the result, where the fence refuses
 				// them.
 				Violation.require(answer instanceof Exception || answer.equals(stored) || answer.equals(claim.name),
@@ -129,7 +148,7 @@ final class DurableSteps {
 				Violation.expect(claim.name, answer, "new effect", claim);
 				claim.storedValue = true;
 				claim.job.steps.put("call", answer);
-				claim.ahead = false;
+				claim.onNewStep();
 			}
 		}
 
@@ -143,11 +162,14 @@ final class DurableSteps {
 				context.sleep(WAIT, Duration.ofMinutes(WAIT_MINUTES));
 				return null;
 			});
-			if (claim.hasLease() && claim.job.steps.containsKey(WAIT)) {
+			if (Cancellations.stopped(world, claim, isWaitNew(claim.job), answer) || !claim.hasLease()) {
+				return;
+			}
+			if (claim.job.steps.containsKey(WAIT)) {
 				Violation.require(answer == null, "A job sleeps once", claim, answer);
 				world.reached("sleep over");
 			}
-			else if (claim.hasLease()) {
+			else {
 				expectSuspension(claim, answer, Wait.SLEEP);
 			}
 		}

@@ -143,7 +143,7 @@ final class Events {
 		public void perform(World world, Claim claim, Options child) {
 			Object answer = Handlers.call(claim, (context) -> context.awaitEvent(DurableSteps.WAIT, EventMatch.of(NAME),
 					Integer.class, Duration.ofMinutes(DurableSteps.WAIT_MINUTES)));
-			if (!claim.hasLease()) {
+			if (Cancellations.stopped(world, claim, DurableSteps.isWaitNew(claim.job), answer) || !claim.hasLease()) {
 				return;
 			}
 			long until = (long) claim.job.steps.getOrDefault(DurableSteps.WAIT, Time.NEVER);
@@ -151,6 +151,7 @@ final class Events {
 			if (first != null && first.time() < until) {
 				Violation.expect(first.content(), answer, "awaited event", claim);
 				world.reached("event received");
+				DurableSteps.receive(claim.job);
 			}
 			else if (until <= world.now) {
 				Violation.require(answer instanceof WaitTimeoutException, "A wait times out", claim, answer);

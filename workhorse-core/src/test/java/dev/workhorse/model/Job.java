@@ -49,6 +49,9 @@ final class Job {
 
 	int maxAttempts;
 
+	/** How many attempts it had used before the one that stored its latest step. */
+	int attemptsBeforeProgress;
+
 	/** Whether it was postponed since it was accepted or retried. */
 	boolean postponed;
 
@@ -77,6 +80,9 @@ final class Job {
 
 	/** The stored checkpoints and waits by name. */
 	final Map<String, Object> steps = new HashMap<>();
+
+	/** Whether its wait has stored the event or signal that it received. */
+	boolean received;
 
 	final List<Signals.Signal> signals = new ArrayList<>();
 
@@ -186,6 +192,15 @@ final class Job {
 			this.options = options.withMaxAttempts(this.maxAttempts);
 		}
 		return this;
+	}
+
+	/** Its current attempt has stored a new step or a wait. */
+	void onProgress() {
+		this.attemptsBeforeProgress = this.attempts - 1;
+	}
+
+	int lastAttempt() {
+		return this.attemptsBeforeProgress + this.maxAttempts;
 	}
 
 	void makeDue(long time, long now) {

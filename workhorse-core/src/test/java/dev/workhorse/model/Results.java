@@ -84,7 +84,7 @@ final class Results {
 			world.finish(job, Job.State.SUPERSEDED);
 		}
 		// a node does not see the database's clock move after the claim
-		else if (claim.result == Claim.Result.FAILED_PERMANENTLY || job.attempts >= job.maxAttempts
+		else if (claim.result == Claim.Result.FAILED_PERMANENTLY || job.attempts >= job.lastAttempt()
 				|| claim.claimedAt + backoff > job.options.deadlineTime()) {
 			world.finish(job, Job.State.FAILED);
 		}

@@ -83,6 +83,7 @@ final class Retries {
 	private static void revive(World world, Job job, int request) {
 		job.state = Job.State.PENDING;
 		job.attempts = 0;
+		job.attemptsBeforeProgress = 0;
 		job.postponed = false;
 		job.crashes = 0;
 		job.recovered = true;
@@ -113,7 +114,8 @@ final class Retries {
 		if (!(job.steps.get(DurableSteps.WAIT) instanceof Long until)) {
 			return;
 		}
-		if ((job.program == Program.WAITER || job.program == Program.SIGNALLED) && until <= world.now) {
+		if ((job.program == Program.WAITER || job.program == Program.SIGNALLED) && until <= world.now
+				&& !job.received) {
 			job.steps.remove(DurableSteps.WAIT);
 		}
 		else if (job.program == Program.SLEEPER && until > world.now) {

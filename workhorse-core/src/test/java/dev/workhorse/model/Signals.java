@@ -80,7 +80,7 @@ final class Signals {
 		public void perform(World world, Claim claim, Options child) {
 			Object answer = Handlers.call(claim, (context) -> context.awaitSignal(DurableSteps.WAIT, NAME,
 					Integer.class, Duration.ofMinutes(DurableSteps.WAIT_MINUTES)));
-			if (!claim.hasLease()) {
+			if (Cancellations.stopped(world, claim, DurableSteps.isWaitNew(claim.job), answer) || !claim.hasLease()) {
 				return;
 			}
 			long until = (long) claim.job.steps.getOrDefault(DurableSteps.WAIT, Time.NEVER);
@@ -88,6 +88,7 @@ final class Signals {
 			if (!signals.isEmpty() && signals.get(0).time() < until) {
 				Violation.expect(signals.get(0).content(), answer, "awaited signal", claim);
 				world.reached("signal received");
+				DurableSteps.receive(claim.job);
 			}
 			else if (until <= world.now) {
 				Violation.require(answer instanceof WaitTimeoutException, "A wait times out", claim, answer);
