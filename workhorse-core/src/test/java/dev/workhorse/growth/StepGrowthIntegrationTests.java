@@ -1,9 +1,17 @@
 package dev.workhorse.growth;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.handler.ChildFailedException;
+import dev.workhorse.handler.EventMatch;
+import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.internal.durable.CountedSteps;
+import dev.workhorse.internal.json.HeapShare;
+import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +40,61 @@ class StepGrowthIntegrationTests extends AbstractGrowthTests {
 			assertThat(count("job_outcome where state = 'succeeded'")).isEqualTo(size + 1);
 			return this.counter.statements() / size;
 		});
+	}
+
+	@Test
+	void loopThatCatchesFailedChildrenNeedsFewStatementsForEachWakeUp() {
+		assertFlat("statements for each failed child", 5, (size) -> {
+			start((payload, job) -> {
+				if (payload.equals("child")) {
+					throw new PermanentFailureException("refused");
+				}
+				for (int i = 0; i < size; i++) {
+					job.invokeChild("child-" + i, "work", "child");
+					try {
+						job.awaitChild("child-" + i, String.class);
+					}
+					catch (ChildFailedException ex) {
+						job.log(ex.getMessage());
+					}
+				}
+				return null;
+			});
+			this.node.queue().enqueue("work", "parent");
+			this.counter.reset();
+			assertThat(Nodes.runDue(this.node)).isEqualTo(2L * size + 1);
+			assertThat(count("job_outcome where state = 'succeeded'")).isOne();
+			return this.counter.statements() / size;
+		});
+	}
+
+	@Test
+	void largeValuesAreReadAhead() {
+		int steps = 4 * HeapShare.MAX_STEP_VALUE_BYTES / 50_000;
+		List<Integer> statements = new ArrayList<>();
+		start((payload, job) -> {
+			this.counter.reset();
+			for (int i = 0; i < steps; i++) {
+				String value = i + "x".repeat(50_000);
+				assertThat(job.checkpoint("step-" + i, String.class, () -> value)).isEqualTo(value);
+			}
+			statements.add(this.counter.statements());
+			job.sleep("pause", Duration.ZERO);
+			return null;
+		});
+		this.node.queue().enqueue("work", "");
+		assertThat(Nodes.runDue(this.node)).isEqualTo(2);
+		assertThat(count("job_outcome where state = 'succeeded'")).isOne();
+		assertThat(statements.get(1)).isBetween(4, 6);
+	}
+
+	@Test
+	void filterOfAWaitHasABound() {
+		start((payload, job) -> job.awaitEvent("paid", EventMatch.of("paid").where("/id", "é".repeat(600_000)),
+				String.class));
+		assertThat(this.node.run(this.node.queue().enqueue("work", "")).orElseThrow().error())
+			.isInstanceOf(InvalidRequestException.class)
+			.hasMessageContaining("filter");
 	}
 
 	@Test

@@ -26,7 +26,8 @@ record Hold(String reason, String step, @Nullable String unreachedWait, String m
 		return new Hold("other-question", step, null,
 				("The job is held: the step '%s' has asked another question than its handler asks now. Deploy the code "
 						+ "that asked it. To ask anew, give the question another name, and call job.stepsInAnyOrder() "
-						+ "first. Build a question only from the payload and from stored steps")
+						+ "first. Build a question only from stored steps and the payload. If a request can replace "
+						+ "the payload, put what it changes into the name")
 					.formatted(step));
 	}
 

@@ -55,6 +55,14 @@ public final class RollbackWatch {
 			this.actions.rollBackTo(savepoint);
 		}
 
+		// After a failed statement, PostgreSQL silently turns the commit into a rollback.
+		@Override
+		public void beforeCompletion() {
+			if (BoundTransactions.isAbortedOrRollbackOnly()) {
+				this.actions.complete(false);
+			}
+		}
+
 		@Override
 		public void afterCompletion(int status) {
 			RollbackWatch.this.current = null;

@@ -2,7 +2,8 @@
 -- later step shows that, and so does the error of a failed attempt. The job's state cannot, because a postponement or a
 -- lost lease makes it forget that it was suspended.
 -- Returns no row either if the handler may rightly take other steps than before that wait: after a rollback, an
--- operator's retry or a replaced payload. Only a request that replaces a begun job sets minAttempts.
+-- operator's retry or a replaced payload. Under a test's clock, which stands still, only minAttempts shows that the
+-- request came after the job had begun.
 -- Locks: none.
 -- Indexes: job_wait_pk, job_pk, checkpoint_pk, job_event_pk.
 select latest.name
@@ -18,7 +19,8 @@ where latest.kind <> 'child'
   and latest.after_rollback is not true
   and (
     select latest.fence <= job.retry_fence
-      or (job.replaced_at >= latest.since and job.options -> 'minAttempts' is not null)
+      or job.replaced_at > latest.since
+      or (job.replaced_at = latest.since and job.options -> 'minAttempts' is not null)
     from workhorse.job
     where job.id = :job_id
   ) is not true

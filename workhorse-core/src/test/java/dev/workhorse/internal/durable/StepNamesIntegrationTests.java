@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * A step is known by its name alone, whichever version of the handler took it.
@@ -49,10 +50,11 @@ class StepNamesIntegrationTests {
 			# steps are reordered
 			reserve pack zz ship     | pack reserve zz zzz  | ship zzz pack reserve
 			""")
-	void eachStepRunsOnceInAnyVersion(String first, String second, String third) {
+	void stepsInAnyOrderRunOnceInAnyVersion(String first, String second, String third) {
 		UUID job = enqueue();
 		for (String version : List.of(first, second, third)) {
 			run(job, (payload, context) -> {
+				context.stepsInAnyOrder();
 				Stream.of(version.split(" ")).forEach((name) -> take(name, context));
 				return null;
 			});
@@ -94,11 +96,11 @@ class StepNamesIntegrationTests {
 		run(job, polling);
 
 		assertThat(run(job, polling).error()).isInstanceOf(StepMismatchException.class)
-			.hasMessageContainingAll("'again' 11 times", "the loop's counter");
+			.hasMessageContainingAll("'again' twice", "add the round");
 	}
 
 	@Test
-	void loopWithANewStepInEachRoundMayPassItsSleepOftenButOneWithTheSameStepMayNot() {
+	void loopMayNotPassItsSleepAgainEvenWithANewStepInEachRound() {
 		for (boolean newSteps : List.of(true, false)) {
 			UUID job = enqueue();
 			Handler<String> paging = (payload, context) -> {
@@ -110,7 +112,7 @@ class StepNamesIntegrationTests {
 			};
 			run(job, paging);
 			run(job, paging);
-			assertThat(this.nodes.job(job).state()).isEqualTo((newSteps) ? JobState.SUCCEEDED : JobState.FAILED);
+			assertThat(this.nodes.job(job).state()).isEqualTo(JobState.FAILED);
 		}
 	}
 
@@ -124,15 +126,55 @@ class StepNamesIntegrationTests {
 	}
 
 	@Test
-	void retryInsideTheHandlerMayPassItsSleepAgain() {
-		UUID job = enqueue();
-		Handler<String> retrying = (payload, context) -> {
-			IntStream.range(0, 4).forEach((round) -> context.sleep("first", DAY));
+	void loopOverCustomersUnderOneNameIsStoppedEvenIfItCatchesEverything() {
+		JobRun run = run(enqueue(), (payload, context) -> {
+			for (String customer : List.of("ada", "bob", "cy")) {
+				catchThrowable(() -> context.effect("mail", Boolean.class, () -> this.effects.add(customer)));
+			}
+			catchThrowable(() -> take("report", context));
 			return null;
+		});
+		assertThat(run.error()).isInstanceOf(StepMismatchException.class).hasMessageContaining("'mail' twice");
+		assertThat(this.effects).containsExactly("ada");
+	}
+
+	@Test
+	void childIsStartedOnceInARunButMayBeAwaitedAgain() {
+		UUID job = enqueue();
+		Handler<String> parent = (payload, context) -> {
+			if (payload.equals("x")) {
+				context.invokeChild("child", this.type, "child");
+				this.effects.add(context.awaitChild("child", String.class) + context.awaitChild("child", String.class));
+				context.invokeChild("child", this.type, "other child");
+			}
+			return "a";
 		};
-		run(job, retrying);
-		run(job, retrying);
-		assertThat(this.nodes.job(job).state()).isEqualTo(JobState.SUCCEEDED);
+		run(job, parent);
+		run(database.jobs().steps(job).get(0).jobId(), parent);
+		assertThat(run(job, parent).error()).hasMessageContaining("'child' twice");
+		assertThat(this.effects).containsExactly("aa");
+	}
+
+	@Test
+	void transactionThatIsTriedAgainMayReachItsStepsAgain() {
+		JobRun run = run(enqueue(), (payload, context) -> {
+			Runnable charge = () -> context.effect("charge", Boolean.class, () -> this.effects.add("charge"));
+			database.transaction().executeWithoutResult((status) -> {
+				charge.run();
+				status.setRollbackOnly();
+			});
+			database.transaction().executeWithoutResult((status) -> {
+				Object savepoint = status.createSavepoint();
+				charge.run();
+				status.rollbackToSavepoint(savepoint);
+				charge.run();
+			});
+			this.effects.add("committed");
+			charge.run();
+			return null;
+		});
+		assertThat(this.effects).containsExactly("charge", "committed");
+		assertThat(run.error()).hasMessageContaining("'charge' twice");
 	}
 
 	private UUID enqueue() {

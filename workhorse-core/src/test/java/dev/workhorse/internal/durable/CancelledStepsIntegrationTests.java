@@ -1,0 +1,128 @@
+package dev.workhorse.internal.durable;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.JobContext;
+import dev.workhorse.handler.JobItem;
+import dev.workhorse.internal.worker.Nodes;
+import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.operations.JobDetails;
+import dev.workhorse.operations.JobState;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.tuple;
+
+/**
+ * A handler begins no new step once its node knows that the job is cancelled.
+ */
+class CancelledStepsIntegrationTests {
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.frozenAt(Instant.parse("2026-03-01T00:00:00Z"));
+
+	@AutoClose
+	private final SteppedJob job = new SteppedJob(database);
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void cancelledImportStopsAtItsNextRow(boolean transactional) {
+		this.job.define((handler) -> (transactional) ? handler.inTransaction() : handler);
+		this.job.deploy((context) -> {
+			for (int row = 1; row <= 50; row++) {
+				String name = "row " + row;
+				SteppedJob.tolerate(() -> this.job.effect(context, name));
+				if (row == 2) {
+					cancel(context);
+				}
+			}
+		});
+		this.job.run();
+		assertThat(this.job.state()).isEqualTo(JobState.CANCELLED);
+		assertThat(this.job.calls).containsExactly("row 1", "row 2");
+	}
+
+	// A heartbeat tells the attempt in the same way.
+	private static void cancel(JobContext context) {
+		CompletableFuture.runAsync(() -> database.jobs().cancel(context.jobId(), SteppedJob.AUDIT)).join();
+		Attempt.of(context).cancel();
+	}
+
+	@Test
+	void handlerThatHasSeenItsCancellationMayCleanUp() {
+		this.job.deploy((context) -> {
+			this.job.effect(context, "reserve");
+			cancel(context);
+			try {
+				this.job.effect(context, "charge");
+			}
+			finally {
+				if (context.isCancelled()) {
+					this.job.effect(context, "release");
+				}
+			}
+		});
+		this.job.run();
+		assertThat(this.job.state()).isEqualTo(JobState.CANCELLED);
+		assertThat(this.job.calls).containsExactly("reserve", "release");
+	}
+
+	@Test
+	void workThatStopsEarlyDoesNotLetTheLoopGoOnNorStoreItsFailure() {
+		this.job.deploy((context) -> {
+			SteppedJob.tolerate(() -> context.effect("row 1", Boolean.class, () -> {
+				cancel(context);
+				throw new IllegalStateException("cancelled: " + context.isCancelled());
+			}));
+			catchThrowable(() -> this.job.effect(context, "row 2"));
+		});
+		this.job.run();
+		assertThat(this.job.state()).isEqualTo(JobState.CANCELLED);
+		assertThat(database.jobs().steps(this.job.id())).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false, false", "false, true", "true, false", "true, true" })
+	void otherItemsOfABatchLoseNoAttempt(boolean transactional, boolean catchesEverything) {
+		HandlerDefinition handler = HandlerDefinition.ofBatch(this.job.type, String.class, 10, (items) -> {
+			for (JobItem<String> item : items) {
+				if (item.payload().equals("bob")) {
+					cancel(item.context());
+				}
+				Runnable mail = () -> item.context()
+					.effect("mail", Boolean.class, () -> this.job.calls.add(item.payload()));
+				if (catchesEverything) {
+					catchThrowable(mail::run);
+				}
+				else {
+					mail.run();
+				}
+			}
+		});
+		List<UUID> ids = Stream.of("ada", "bob", "cy")
+			.map((customer) -> database.queue().enqueue(this.job.type, customer))
+			.toList();
+		try (Nodes nodes = new Nodes(database)) {
+			Nodes.runDue(
+					nodes.start((node) -> node.manual().handler(transactional ? handler.inTransaction() : handler)));
+			assertThat(ids).map(nodes::job)
+				.extracting(JobDetails::state, JobDetails::attempt)
+				.containsExactly(tuple(JobState.SUCCEEDED, 1), tuple(JobState.CANCELLED, 1),
+						tuple(JobState.SUCCEEDED, 1));
+		}
+		assertThat(this.job.calls).containsExactly("ada", "cy");
+	}
+
+}
