@@ -17,6 +17,8 @@ tests:
       - {series: 'workhorse_queue_issues{kind="failing",queue="default",severity="error",type="sync"}', values: 1x5}
       - {series: 'workhorse_issues{kind="unhandled",severity="error"}', values: 1x5}
       - {series: 'workhorse_queue_issues{kind="unhandled",queue="default",severity="error",type="legacy"}', values: 1x5}
+      - {series: 'workhorse_issues{kind="held",severity="error"}', values: 1x5}
+      - {series: 'workhorse_queue_issues{kind="held",queue="default",severity="error",type="refund"}', values: 1x5}
       - {series: 'workhorse_issues{kind="stalled",severity="error"}', values: 1x5}
       - {series: 'workhorse_queue_issues{kind="stalled",queue="default",severity="error",type="expire"}', values: 1x5}
       - {series: 'workhorse_issues{kind="recurring",severity="error"}', values: 1x5}
@@ -32,6 +34,7 @@ tests:
           - {labels: '{alertname="WorkhorseSomeJobsFail",severity="warning",kind="stuck-workflows",queue="none",type="none"}', value: 1}
           - {labels: '{alertname="WorkhorseWorkFails",severity="critical",queue="default",type="sync"}', value: 1}
           - {labels: '{alertname="WorkhorseWorkFails",severity="critical",queue="default",type="legacy"}', value: 1}
+          - {labels: '{alertname="WorkhorseWorkFails",severity="critical",queue="default",type="refund"}', value: 1}
           - {labels: '{alertname="WorkhorseWorkFails",severity="critical",queue="default",type="expire"}', value: 1}
           - {labels: '{alertname="WorkhorseWorkFails",severity="critical",queue="default",type="invoice"}', value: 1}
           - {labels: '{alertname="WorkhorseWorkFails",severity="critical",queue="hooks",type="none"}', value: 1}

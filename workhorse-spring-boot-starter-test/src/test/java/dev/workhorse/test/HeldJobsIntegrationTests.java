@@ -5,8 +5,8 @@ import java.util.UUID;
 
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
+import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
-import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.handler.StepMismatchException;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
@@ -44,6 +44,7 @@ class HeldJobsIntegrationTests {
 	void deployANewStepWhileAJobSleeps() {
 		this.orders.checksFraud = false;
 		this.job = this.queue.enqueue("order.ship", "4711", EnqueueOptions.withoutKey());
+		this.jobs.runDue();
 		this.orders.checksFraud = true;
 	}
 
@@ -73,13 +74,11 @@ class HeldJobsIntegrationTests {
 		private volatile boolean checksFraud;
 
 		@JobHandler("order.ship")
-		void ship() {
+		void ship(JobContext job) {
 			if (this.checksFraud) {
-				String message = "Step 'check-fraud' is new";
-				RetryLaterException held = RetryLaterException.withoutAttempt(message, Duration.ofMinutes(1));
-				held.initCause(new StepMismatchException(message));
-				throw held;
+				job.checkpoint("check-fraud", String.class, () -> "fine");
 			}
+			job.sleep("cool-off", Duration.ofMinutes(10));
 		}
 
 	}

@@ -14,6 +14,7 @@ import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.JobStep;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.LiveKey;
 import dev.workhorse.operations.Page;
@@ -38,6 +39,14 @@ public interface OperatorJobs extends Jobs {
 	 * @return the latest 1,000 entries, oldest first
 	 */
 	Excerpt<TimelineEntry> recentTimeline(UUID jobId);
+
+	/**
+	 * Add the exceptions to the stored failures among a job's steps.
+	 * @param jobId the job
+	 * @param steps consecutive steps of the job
+	 * @return the steps in the same order
+	 */
+	List<ShownStep> withFailures(UUID jobId, List<JobStep> steps);
 
 	/**
 	 * Count the scheduled jobs that wait for a retry or were postponed, up to

@@ -37,6 +37,9 @@ class IncidentRulesPageIntegrationTests {
 			    keyTimeouts: issue('failed', { details: timeout, culprit: key }),
 			    mailTimeouts: issue('retrying', { type: 'mail', details: timeout }),
 			    bug: issue('retrying', { details: { errorType: 'java.lang.Error' } }),
+			    held: issue('held', { queue: 'a' }),
+			    behindHeld: issue('late', { queue: 'a', type: null, blocker: { type: 'pdf', held: true } }),
+			    behindOther: issue('late', { queue: 'a', type: null, blocker: { type: 'pdf', held: false } }),
 			    ofOlderNode: issue('paused', { page: undefined }),
 			  });
 			  return incidents(names.split(' ').map((name, id) => ({ summary: name, advice: {}, ...samples(id)[name] })))
@@ -53,6 +56,8 @@ class IncidentRulesPageIntegrationTests {
 			lingering elsewhere bug mailTimeouts | lingering, elsewhere, bug, mailTimeouts
 			released timeouts                    | timeouts
 			slowKey keyTimeouts                  | slowKey
+			behindHeld held                      | held
+			behindOther held                     | behindOther, held
 			ofOlderNode                          | ofOlderNode
 			""")
 	void onlyIssuesWithOneCauseShareARow(String issues, String rows) throws Exception {

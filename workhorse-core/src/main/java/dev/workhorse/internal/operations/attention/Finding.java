@@ -45,7 +45,7 @@ public record Finding(Kind kind, Issue issue, Advice advice, @Nullable Culprit c
 	 */
 	public boolean hasStopped() {
 		return switch (this.kind) {
-			case HANGING, STALLED, UNHANDLED, LATE_BEHIND_HANG, LATE_BEHIND_KEY, LATE_UNCLAIMED -> true;
+			case HANGING, STALLED, UNHANDLED, HELD, LATE_BEHIND_HANG, LATE_BEHIND_KEY, LATE_UNCLAIMED -> true;
 			default -> this.kind.isPause() && this.issue.isError();
 		};
 	}

@@ -16,6 +16,7 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * @param now the time of the database
  * @param failed whether a dead letter may need attention
  * @param retrying whether a live job has used an attempt, or may have been postponed
+ * @param held whether a job may be held
  * @param ready whether a job is ready
  * @param overdue whether due work may have stalled
  * @param runningSince when the oldest running job started
@@ -31,7 +32,7 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * @param oldSnapshot whether a snapshot is old enough to hold vacuum back
  * @param workflows whether jobs may wait for other jobs
  */
-record PreChecks(Instant now, boolean failed, boolean retrying, boolean ready, boolean overdue,
+record PreChecks(Instant now, boolean failed, boolean retrying, boolean held, boolean ready, boolean overdue,
 		@Nullable Instant runningSince, boolean chains, boolean crashed, boolean irregularSchedules, boolean pauses,
 		boolean partPauses, boolean lingering, boolean recurring, boolean oldSnapshot, boolean workflows) {
 
@@ -48,15 +49,16 @@ record PreChecks(Instant now, boolean failed, boolean retrying, boolean ready, b
 			"find-pre-checks-without-sessions.sql");
 
 	static PreChecks find(CallerTransaction transaction, boolean sessionsVisible) {
-		return transaction.query((sessionsVisible) ? FIND_PRE_CHECKS : FIND_PRE_CHECKS_WITHOUT_SESSIONS,
-				new MapSqlParameterSource("stalled_ms", StoppedWork.STALLED_AFTER.toMillis()).addValue("max_scanned",
-						StoppedWork.MAX_SCANNED_JOBS),
-				(row, index) -> new PreChecks(SqlValues.instant(row, "at"), row.getBoolean("failed"),
-						row.getBoolean("retrying"), row.getBoolean("ready"), row.getBoolean("overdue"),
-						SqlValues.instantOrNull(row, "running_since"), row.getBoolean("chains"),
-						row.getBoolean("crashed"), row.getBoolean("irregular_schedules"), row.getBoolean("pauses"),
-						row.getBoolean("part_pauses"), row.getBoolean("lingering"), row.getBoolean("recurring"),
-						row.getBoolean("old_snapshot"), row.getBoolean("workflows")))
+		return transaction
+			.query((sessionsVisible) ? FIND_PRE_CHECKS : FIND_PRE_CHECKS_WITHOUT_SESSIONS,
+					new MapSqlParameterSource("stalled_ms", StoppedWork.STALLED_AFTER.toMillis())
+						.addValue("max_scanned", StoppedWork.MAX_SCANNED_JOBS),
+					(row, index) -> new PreChecks(SqlValues.instant(row, "at"), row.getBoolean("failed"),
+							row.getBoolean("retrying"), row.getBoolean("held"), row.getBoolean("ready"),
+							row.getBoolean("overdue"), SqlValues.instantOrNull(row, "running_since"),
+							row.getBoolean("chains"), row.getBoolean("crashed"), row.getBoolean("irregular_schedules"),
+							row.getBoolean("pauses"), row.getBoolean("part_pauses"), row.getBoolean("lingering"),
+							row.getBoolean("recurring"), row.getBoolean("old_snapshot"), row.getBoolean("workflows")))
 			.get(0);
 	}
 

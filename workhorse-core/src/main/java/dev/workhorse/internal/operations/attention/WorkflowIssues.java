@@ -12,9 +12,9 @@ import dev.workhorse.operations.QueuePause;
 
 /**
  * Finds the workflows that are stuck. A workflow does not count as stuck if it only waits
- * for a postponed job, for an intentionally paused queue, or for a handler that still
- * runs after its attempt has ended without a timeout. Those are not failures, and have
- * warnings of their own.
+ * for a postponed or held job, for an intentionally paused queue, or for a handler that
+ * still runs after its attempt has ended without a timeout. Those are not failures, and
+ * have issues of their own.
  */
 final class WorkflowIssues {
 
@@ -39,7 +39,7 @@ final class WorkflowIssues {
 			.map(LingeringHandler::queue)
 			.collect(Collectors.toSet());
 		StuckWorkflows stuck = open.findStuck(allReadyServed, (reason) -> switch (reason.kind()) {
-			case "postponed" -> true;
+			case "postponed", "held" -> true;
 			case "lingering-handler" -> !queuesWithTimedOutHandlers.contains(reason.queue());
 			case "paused" -> !outages.contains(reason.queue());
 			default -> false;

@@ -22,6 +22,7 @@ import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.view.HeldStep;
 import dev.workhorse.internal.view.QueueTuning;
 import dev.workhorse.internal.view.ReachedLimit;
 import dev.workhorse.operations.JobHold;
@@ -130,14 +131,16 @@ public final class BlockedReasons {
 	private record Hold(String kind, String queue, @Nullable String name, @Nullable String filter,
 			@Nullable String concurrencyKey, @Nullable Integer limit, @Nullable UUID jobId, @Nullable Instant until,
 			@Nullable Long count, @Nullable Long total, boolean isGroup, boolean isCapped,
-			@Nullable ReachedLimit reachedLimit) implements JobHold, ReachedLimit.Source {
+			@Nullable ReachedLimit reachedLimit,
+			@Nullable HeldStep heldStep) implements JobHold, ReachedLimit.Source, HeldStep.Source {
 
 		static Hold read(ResultSet row, @Nullable ReachedLimit limit) throws SQLException {
 			return new Hold(row.getString("kind"), row.getString("queue"), row.getString("name"),
 					row.getString("filter"), row.getString("concurrency_key"), row.getObject("max", Integer.class),
 					row.getObject("job_id", UUID.class), SqlValues.instantOrNull(row, "until"),
 					row.getObject("count", Long.class), row.getObject("total", Long.class), row.getBoolean("is_group"),
-					row.getBoolean("capped"), limit);
+					row.getBoolean("capped"), limit,
+					("held".equals(row.getString("kind"))) ? HeldStep.read(row) : null);
 		}
 
 	}

@@ -20,7 +20,7 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 /**
  * Groups failing jobs by type, error and root cause.
  */
-final class ErrorGroups {
+public final class ErrorGroups {
 
 	private static final SqlStatement GROUP_RETRYING_JOBS = SqlStatement.load(ErrorGroups.class,
 			"group-retrying-jobs.sql");
@@ -28,9 +28,13 @@ final class ErrorGroups {
 	private ErrorGroups() {
 	}
 
-	static Excerpt<ErrorGroup> groupRetryingJobs(CallerTransaction transaction) {
+	/**
+	 * Group the jobs whose last attempt failed or was postponed.
+	 * @param withHeld whether to include held jobs, which have an issue of their own
+	 */
+	public static Excerpt<ErrorGroup> groupRetryingJobs(CallerTransaction transaction, boolean withHeld) {
 		List<Row> rows = transaction.queryMany(GROUP_RETRYING_JOBS,
-				new MapSqlParameterSource("max_scanned", ListedRow.MAX_SCANNED_ROWS),
+				new MapSqlParameterSource("max_scanned", ListedRow.MAX_SCANNED_ROWS).addValue("with_held", withHeld),
 				(row, index) -> new Row(readGroup(row, SqlValues.instantOrNull(row, "next_attempt_at"),
 						failuresPerMinute(row), 0, row.getLong("postponements")), row.getBoolean("capped")));
 		return new Excerpt<>(rows.stream().map(Row::group).toList(), rows.stream().anyMatch(Row::capped));

@@ -1,12 +1,16 @@
 package dev.workhorse.internal.operations.query;
 
+import java.sql.Types;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.view.ShownStep;
 import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.FailedAttempt;
 import dev.workhorse.operations.JobStep;
@@ -23,6 +27,9 @@ final class JobHistory {
 	private static final SqlStatement FIND_TIMELINE = SqlStatement.load(JobHistory.class, "find-timeline.sql");
 
 	private static final SqlStatement LIST_STEPS = SqlStatement.load(JobHistory.class, "list-steps.sql");
+
+	private static final SqlStatement LIST_STEP_FAILURES = SqlStatement.load(JobHistory.class,
+			"list-step-failures.sql");
 
 	private static final SqlStatement LIST_FAILED_ATTEMPTS = SqlStatement.load(JobHistory.class,
 			"list-failed-attempts.sql");
@@ -58,6 +65,35 @@ final class JobHistory {
 				(row, index) -> new JobStep(row.getString("name"), row.getString("kind"), row.getString("state"),
 						SqlValues.instant(row, "at"), SqlValues.instantOrNull(row, "until"),
 						row.getObject("child_id", UUID.class)));
+	}
+
+	List<ShownStep> withFailures(List<JobStep> steps) {
+		List<ShownStep> failures = steps.stream()
+			.filter(JobHistory::isStoredFailure)
+			.findFirst()
+			.map((first) -> new ArrayList<>(storedFailuresSince(first.at(), steps.size())))
+			.orElseGet(ArrayList::new);
+		List<ShownStep> shown = new ArrayList<>();
+		for (JobStep step : steps) {
+			// A step can fail several times at one instant, so each failure is used once.
+			Optional<ShownStep> failure = failures.stream().filter((each) -> each.step().equals(step)).findFirst();
+			failure.ifPresent(failures::remove);
+			shown.add(failure.orElseGet(() -> new ShownStep(step, null, null)));
+		}
+		return shown;
+	}
+
+	private static boolean isStoredFailure(JobStep step) {
+		return step.jobId() == null && step.state().equals("failed");
+	}
+
+	private List<ShownStep> storedFailuresSince(Instant since, int max) {
+		return this.transaction.query(LIST_STEP_FAILURES,
+				jobParameters(max).addValue("since", SqlValues.utc(since), Types.TIMESTAMP_WITH_TIMEZONE),
+				(row, index) -> new ShownStep(
+						new JobStep(row.getString("failure_of"), "checkpoint", "failed",
+								SqlValues.instant(row, "stored_at"), null, null),
+						row.getString("type"), row.getString("message")));
 	}
 
 	Excerpt<FailedAttempt> latestFailures(int max) {

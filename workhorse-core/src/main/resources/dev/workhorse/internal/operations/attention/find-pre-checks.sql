@@ -4,7 +4,7 @@
 -- Locks: none.
 -- Indexes: job_outcome_pending_idx, job_run_setback_idx, job_run_ready_idx, job_run_scheduled_idx, job_run_running_idx,
 -- event_pending_idx, follow_up_noted_idx, link_notice_noted_idx, job_waiter_check_idx, job_outcome_finished_idx,
--- job_outcome_open_idx, job_pk, job_run_pk.
+-- job_outcome_open_idx, job_pk, job_run_pk, job_event_held_idx.
 select
   -- Call the functions directly, because PostgreSQL's views over them take 5 ms to plan. Prepared transactions need no
   -- check of their own, because they also hold back this session's backend_xmin.

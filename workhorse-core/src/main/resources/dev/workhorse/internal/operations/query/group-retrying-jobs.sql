@@ -1,6 +1,6 @@
 -- Groups the live jobs whose last attempt failed or was postponed by job type, exception class and root cause, largest
 -- group first. Scans at most :max_scanned jobs (see retrying-runs.part.sql). Also returns each group's failures per
--- minute, counted from the latest 25 failures of each job.
+-- minute, counted from the latest 25 failures of each job. Leaves out held jobs, unless :with_held.
 -- Locks: none.
 -- Indexes: job_run_setback_idx, job_event_pk.
 with moment as materialized (
@@ -21,6 +21,14 @@ failing as materialized (
     from workhorse.last_setback(scanned.job_id)
     offset 0
   ) as setback
+  -- A held job that has failed earlier has that failure as its setback, so read the postponement itself.
+  where :with_held or setback.postponements is null or (
+    select true
+    from (select scanned.job_id, false as suspended) as run
+    cross join lateral (
+      \ir held-step.part.sql
+    ) as held
+  ) is null
 ),
 grouped as (
   select

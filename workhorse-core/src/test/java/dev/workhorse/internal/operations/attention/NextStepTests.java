@@ -43,6 +43,8 @@ class NextStepTests {
 
 	private static final Path WITH_TRIGGERS = WITH_RESTARTS.resolveSibling("LastSubscriberIntegrationTests.java");
 
+	private static final Path WITH_HOLDS = WITH_RESTARTS.resolveSibling("HeldIssuesIntegrationTests.java");
+
 	private static final Path WITH_STORES = Path
 		.of("src/test/java/dev/workhorse/stores/SeveralStoresIntegrationTests.java");
 
@@ -53,7 +55,7 @@ class NextStepTests {
 				+ Files.readString(WITH_CRASHES) + Files.readString(WITH_EVENTS) + Files.readString(WITH_PAUSED_PARTS)
 				+ Files.readString(WITH_CULPRITS) + Files.readString(WITH_TIMEOUTS) + Files.readString(WITH_STORES)
 				+ Files.readString(WITH_BACKLOGS) + Files.readString(WITH_SUBSCRIBERS) + Files.readString(WITH_CHILDREN)
-				+ Files.readString(WITH_TRIGGERS);
+				+ Files.readString(WITH_TRIGGERS) + Files.readString(WITH_HOLDS);
 		assertThat(NextStep.values()).as("steps that no test follows")
 			.filteredOn((step) -> !Pattern.compile("(NextStep\\.|, )" + step.name() + "\\b").matcher(tests).find())
 			.isEmpty();

@@ -3,7 +3,7 @@
 import { get } from './api.js';
 
 /** @typedef {import('./incidents.js').Issue} Issue */
-/** @typedef {{ type: string, errorType?: string, cause?: string }} Blocker */
+/** @typedef {{ type: string, errorType?: string, cause?: string, held: boolean }} Blocker */
 
 /** If a job is gone, the issue that has waited for it keeps its own row. @param {string} id */
 const diagnose = (id) => get(`diagnoses/${id}`).catch(() => undefined);
@@ -26,7 +26,11 @@ async function blockerId({ kind, culprit, advice, details }) {
 export async function withBlocker(issue) {
   const id = await blockerId(issue);
   const job = id && await diagnose(id);
-  return job ? { ...issue, blocker: { type: job.type, errorType: job.errors.at(-1)?.type, cause: job.failedAttempts.at(-1)?.cause } } : issue;
+  if (!job) {
+    return issue;
+  }
+  const held = job.holds.some((/** @type {{ kind: string }} */ { kind }) => kind === 'held');
+  return { ...issue, blocker: { type: job.type, errorType: job.errors.at(-1)?.type, cause: job.failedAttempts.at(-1)?.cause, held } };
 }
 
 /** @type {(issue: Issue, blocker: Blocker) => boolean} */
@@ -37,5 +41,5 @@ export function issueOfBlocker({ kind, queue, blocker }, all) {
   // A parent is retried because its child has failed, and a queue is late while its first job is retried.
   const blockerKind = kind === 'retrying' ? 'failed' : 'retrying';
   return blocker && all.find((other) => other.type === blocker.type
-    && (other.kind === 'unhandled' ? other.queue === queue : other.kind === blockerKind && hasItsError(other, blocker)));
+    && (other.kind === 'unhandled' || (other.kind === 'held' && blocker.held) ? other.queue === queue : other.kind === blockerKind && hasItsError(other, blocker)));
 }

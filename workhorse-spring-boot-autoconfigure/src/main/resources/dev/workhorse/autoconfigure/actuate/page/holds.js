@@ -11,7 +11,7 @@ import { SlowDown } from './slow-down.js';
 /**
  * @typedef {{ kind: string, queue: string, name?: string, filter?: object | string, concurrencyKey?: string, limit: number,
  *   jobId?: string, until?: string, count: number, capped: boolean, total: number, group: boolean, blockedId?: string,
- *   page?: { period?: string, overriddenBy?: string, overriddenUntil?: string } }} Hold
+ *   page?: { period?: string, overriddenBy?: string, overriddenUntil?: string, facts?: string, step?: string, more?: string } }} Hold
  *   The page adds `blockedId`, the job that waits.
  */
 
@@ -56,6 +56,7 @@ const SENTENCES = {
   prerequisites,
   retry: ({ count, until }) => html`Attempt ${count} failed. The next one starts at <${Time} at=${until} />.`,
   postponed: ({ count, until }) => html`It was postponed until <${Time} at=${until} />${count > 1 && `, ${number(count)} times so far`}.`,
+  held: ({ page }) => `It is held. ${page?.facts}`,
   batch: ({ count, limit, until }) => html`Lingering for a batch, with ${number(count)} of ${many(limit, 'job')} ready. It starts by <${Time} at=${until} />.`,
   predecessor: ({ jobId }) => html`Waiting for <${JobLink} id=${jobId}>an earlier job with its key<//> to end.`,
   schedule: ({ name }) => html`Waiting for another run of <code>${name}</code> to end.`,
@@ -91,9 +92,10 @@ export const Why = ({ id, holds = [] }) => holds.map((hold, index) => html`${ind
 export const Holds = ({ id, holds }) => holds.length > 0 && html`
   <ul class="concerns" aria-label="Why the job is waiting">
     ${holds.map((hold) => html`
-      <li>
+      <li class=${hold.kind === 'held' ? 'bad' : undefined}>
         <div>
           <p>${sentence({ ...hold, blockedId: id })}</p>
+          ${hold.kind === 'held' && html`<p><strong>${hold.page?.step}</strong></p><p class="details">${hold.page?.more}</p>`}
           ${isOwnLimit(hold) && html`
             <p class="details">
               ${hold.page?.overriddenBy ? 'The limit is the key’s own' : 'That is the key’s plan'}, which no setting of the queue changes. To start the job sooner, override it with a higher limit.</p>`}

@@ -8,12 +8,13 @@ import { jobAddress, link } from './route.js';
 export const Time = ({ at }) => (at ? html`<time datetime=${at} title=${fullTime(at)}>${time(at)}</time>` : '–');
 
 /**
- * A scheduled job reads "retrying" if one of its holds is a retry or a postponement.
+ * A scheduled job reads "retrying" if one of its holds is a retry or a postponement. A held job reads "held".
  * @param {{ state: string, holds?: { kind: string }[] }} props
  */
 export function State({ state, holds }) {
   const shown = state === 'scheduled' && holds?.some(({ kind }) => kind === 'retry' || kind === 'postponed') ? 'retrying' : state;
-  return html`<span class="state ${shown}">${shown}</span>`;
+  const isHeld = holds?.some(({ kind }) => kind === 'held');
+  return html`<span class="state ${isHeld ? 'retrying' : shown}">${isHeld ? 'held' : shown}</span>`;
 }
 
 /** A plain click opens the job without reloading the page. */

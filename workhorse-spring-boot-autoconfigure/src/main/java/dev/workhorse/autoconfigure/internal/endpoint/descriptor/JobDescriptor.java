@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
-import dev.workhorse.operations.JobStep;
 import dev.workhorse.operations.LiveKey;
 import org.jspecify.annotations.Nullable;
 
@@ -46,8 +45,25 @@ public record JobDescriptor(UUID id, String queue, String type, String state, in
 		int maxAttempts, List<String> tags, Instant createdAt, @Nullable Instant runAt, @Nullable Instant startedAt,
 		@Nullable Instant finishedAt, @Nullable UUID redriveOf, List<UUID> redrivenAs, @Nullable UUID newerJob,
 		@Nullable UUID parentId, @Nullable Object payload, @Nullable Object result, @Nullable Object progress,
-		@Nullable LiveKey key, List<JobStep> steps, List<ErrorDescriptor> errors,
+		@Nullable LiveKey key, List<StepDescriptor> steps, List<ErrorDescriptor> errors,
 		List<EntryDescriptor> timeline) implements OperationResponseBody {
+
+	/**
+	 * A step of its durable handler.
+	 *
+	 * @param name the name of the step
+	 * @param kind the kind of step
+	 * @param state its state
+	 * @param at when it was done or began
+	 * @param until when a wait times out
+	 * @param jobId the child
+	 * @param errorType for a stored failure, the class of the exception
+	 * @param errorMessage its message
+	 */
+	public record StepDescriptor(String name, String kind, String state, Instant at, @Nullable Instant until,
+			@Nullable UUID jobId, @Nullable String errorType, @Nullable Object errorMessage) {
+
+	}
 
 	/**
 	 * The error of one attempt.

@@ -38,7 +38,8 @@ final class DiagnosisView {
 	private static ExtendedDescriptor of(JobDetails job, JobDiagnosis diagnosis, OperatorJobs jobs,
 			ValueMasker masker) {
 		return JobDescriptors
-			.details(job, diagnosis.steps().items(), diagnosis.timeline().items(), MAX_ERRORS_SHOWN, masker)
+			.details(job, jobs.withFailures(job.id(), diagnosis.steps().items()), diagnosis.timeline().items(),
+					MAX_ERRORS_SHOWN, masker)
 			.with("erasure", job.erasure())
 			.with("stepsCapped", diagnosis.steps().capped())
 			.with("timelineCapped", diagnosis.timeline().capped())

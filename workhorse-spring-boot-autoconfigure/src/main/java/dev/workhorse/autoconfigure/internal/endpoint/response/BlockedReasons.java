@@ -9,6 +9,9 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 import dev.workhorse.autoconfigure.internal.endpoint.route.ValueMasker;
+import dev.workhorse.internal.operations.attention.Advice;
+import dev.workhorse.internal.operations.attention.HeldIssues;
+import dev.workhorse.internal.view.HeldStep;
 import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.internal.view.ReachedLimit;
 import dev.workhorse.operations.JobHold;
@@ -45,8 +48,17 @@ public final class BlockedReasons {
 			.map((reason) -> new BlockedReason(reason.kind(), reason.queue(), reason.name(),
 					masker.maskEventFilter(reason.filter()), masker.maskText("concurrencyKey", reason.concurrencyKey()),
 					reason.limit(), reason.jobId(), reason.until(), reason.count(), reason.isCapped(), reason.total(),
-					reason.isGroup(), describe(ReachedLimit.of(reason))))
+					reason.isGroup(), describeForPage(reason)))
 			.toList();
+	}
+
+	private static @Nullable Map<String, String> describeForPage(JobHold reason) {
+		HeldStep held = HeldStep.of(reason);
+		if (held == null) {
+			return describe(ReachedLimit.of(reason));
+		}
+		Advice advice = HeldIssues.advice(held);
+		return Map.of("facts", advice.facts(), "step", advice.step(), "more", advice.more());
 	}
 
 	private static @Nullable Map<String, String> describe(@Nullable ReachedLimit limit) {
@@ -78,7 +90,8 @@ public final class BlockedReasons {
 	 * @param capped whether the count is a lower bound
 	 * @param total the number of all prerequisites, finished or not
 	 * @param group whether the prerequisites are members of a group
-	 * @param page the period of a rate, and who has overridden a limit until when
+	 * @param page the period of a rate, and who has overridden a limit until when; or why
+	 * a job is held, and what to do
 	 */
 	public record BlockedReason(String kind, @Nullable String queue, @Nullable String name, @Nullable Object filter,
 			@Nullable Object concurrencyKey, @Nullable Integer limit, @Nullable UUID jobId, @Nullable Instant until,
