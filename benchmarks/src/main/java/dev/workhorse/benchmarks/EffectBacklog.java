@@ -10,6 +10,7 @@ import javax.sql.DataSource;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.JobOptions;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.observation.AttemptOutcome;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.observation.WorkhorseListener.AttemptEnded;
 import dev.workhorse.runtime.Workhorse;
@@ -17,11 +18,13 @@ import dev.workhorse.runtime.Workhorse;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Measures how fast a node works off transactional jobs that have three effects each.
+ * Measures how fast a node works off jobs that consist of steps.
  */
 final class EffectBacklog {
 
 	private static final int EFFECTS = 3;
+
+	private static final int ROUNDS = 15;
 
 	private static final Duration PATIENCE = Duration.ofMinutes(5);
 
@@ -41,13 +44,38 @@ final class EffectBacklog {
 	}
 
 	/**
-	 * Run jobs whose effects each return a text of the given size.
+	 * Run transactional jobs whose three effects each return a text of the given size.
 	 * @return the jobs a second
 	 */
 	double rate(int jobs, int slots, int bytes) throws InterruptedException {
+		return rate(jobs, slots, bytes, HandlerDefinition.of(WorkhorseContender.TYPE, Integer.class, (size, job) -> {
+			for (int i = 0; i < EFFECTS; i++) {
+				job.effect("effect-" + i, String.class, () -> "x".repeat(size));
+			}
+			return null;
+		}).inTransaction());
+	}
+
+	/**
+	 * Run plain jobs that take checkpoints and effects in turn, and then sleep, so that
+	 * they also replay them.
+	 * @return the jobs a second
+	 */
+	double rateWithReplay(int jobs, int slots, int bytes) throws InterruptedException {
+		return rate(jobs, slots, bytes, HandlerDefinition.of(WorkhorseContender.TYPE, Integer.class, (size, job) -> {
+			for (int i = 0; i < ROUNDS; i++) {
+				job.checkpoint("checkpoint-" + i, String.class, () -> "x".repeat(size));
+				job.effect("effect-" + i, String.class, () -> "x".repeat(size));
+			}
+			job.sleep("pause", Duration.ZERO);
+			return null;
+		}));
+	}
+
+	private double rate(int jobs, int slots, int bytes, HandlerDefinition handler) throws InterruptedException {
 		this.jdbc.execute(BenchmarkDatabase.TRUNCATE);
 		CountDownLatch ended = new CountDownLatch(jobs);
-		Workhorse node = node(slots, ended);
+		Workhorse node = node(slots, handler, ended);
 		for (int left = jobs; left > 0; left -= WorkhorseContender.BATCH) {
 			node.queue()
 				.enqueueAll(Collections.nCopies(Math.min(left, WorkhorseContender.BATCH),
@@ -67,7 +95,7 @@ final class EffectBacklog {
 		return rate;
 	}
 
-	private Workhorse node(int slots, CountDownLatch ended) {
+	private Workhorse node(int slots, HandlerDefinition handler, CountDownLatch ended) {
 		return Workhorse.builder(this.pool)
 			.workerDataSource(this.workerPool)
 			.workOn(JobOptions.DEFAULT_QUEUE, slots)
@@ -75,15 +103,12 @@ final class EffectBacklog {
 			.listener(new WorkhorseListener() {
 				@Override
 				public void onAttemptEnd(AttemptEnded end) {
-					ended.countDown();
+					if (end.outcome() != AttemptOutcome.SUSPENDED) {
+						ended.countDown();
+					}
 				}
 			})
-			.handler(HandlerDefinition.of(WorkhorseContender.TYPE, Integer.class, (bytes, job) -> {
-				for (int i = 0; i < EFFECTS; i++) {
-					job.effect("effect-" + i, String.class, () -> "x".repeat(bytes));
-				}
-				return null;
-			}).inTransaction())
+			.handler(handler)
 			.build();
 	}
 
