@@ -103,6 +103,10 @@ class ActionReachIntegrationTests extends AbstractStoreTests {
 	private void tryBadArguments(Object bean, Method action, SoftAssertions softly) {
 		for (int index = 0; index < action.getParameterCount(); index++) {
 			Parameter parameter = action.getParameters()[index];
+			// An answer may be null, like any payload.
+			if (parameter.getName().equals("answer")) {
+				continue;
+			}
 			for (Object bad : badValues(parameter.getType())) {
 				Object[] arguments = Stream.of(action.getParameterTypes()).map(this::validValue).toArray();
 				arguments[index] = bad;

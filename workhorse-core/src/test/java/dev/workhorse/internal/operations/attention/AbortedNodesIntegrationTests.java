@@ -26,6 +26,7 @@ import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
+import dev.workhorse.workflow.SignalOptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -204,7 +205,7 @@ class AbortedNodesIntegrationTests extends AbstractProviderTests {
 	void abortOfAHandlersOwnTransactionAfterAnEventWaitIsNoFailure() throws SQLException {
 		startWithBreaker(handler("mail", (value, job) -> {
 			job.checkpoint("load", Integer.class, () -> 1);
-			this.web.workflows().signal(job.jobId(), "approval", value);
+			this.web.workflows().signal(job.jobId(), "approval", value, SignalOptions.idempotencyKey("once"));
 			return this.fleet.blockIn(() -> this.database.transaction().execute((status) -> {
 				job.awaitSignal("approval", String.class, Duration.ofHours(1));
 				return this.database.jdbc().queryForList("select pg_advisory_xact_lock(7)").size();
