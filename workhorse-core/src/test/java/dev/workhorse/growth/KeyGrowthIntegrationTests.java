@@ -1,16 +1,22 @@
 package dev.workhorse.growth;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 
+import dev.workhorse.Debounce;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.conductor.InvokeRequest;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -35,6 +41,37 @@ class KeyGrowthIntegrationTests extends AbstractGrowthTests {
 					where type = 'keyed'""");
 			return blocks(this::useKeys);
 		});
+	}
+
+	// Single calls in one transaction cannot be this cheap. PostgreSQL keeps each version
+	// of the job's rows until the commit, and every lookup passes them all.
+	@ParameterizedTest
+	@ValueSource(strings = { "latest", "slot", "debounce" })
+	void batchThatRepeatsOneKeyCostsNoMoreForEachRepeat(String mode) {
+		assertFlat("blocks for 1,000 repeats of a key in a batch, " + mode, 100, (size) -> {
+			start((payload, job) -> null);
+			long blocks = blocks(() -> repeatInABatch(mode, size));
+			assertThat(count("job")).isOne();
+			return 1_000 * blocks / size;
+		});
+	}
+
+	private void repeatInABatch(String mode, int size) {
+		Duration day = Duration.ofDays(1);
+		if (mode.equals("debounce")) {
+			EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset("key", day));
+			this.node.queue()
+				.enqueueAll(IntStream.range(0, size)
+					.mapToObj((i) -> new EnqueueRequest("work", "v" + i, options))
+					.toList());
+		}
+		else {
+			InvokeOptions options = (mode.equals("slot")) ? InvokeOptions.debounce(day, "key")
+					: InvokeOptions.latest("key");
+			this.node.conductor()
+				.invokeAll(
+						IntStream.range(0, size).mapToObj((i) -> new InvokeRequest("work", "v" + i, options)).toList());
+		}
 	}
 
 	private void useKeys() {
