@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import dev.workhorse.internal.json.BoundedJson;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.internal.PayloadTooDeepException;
@@ -134,6 +135,15 @@ class PayloadBoundsIntegrationTests {
 			.withMessageContainingAll("'payload'", "1,000 levels deep", "nested deeper", "correct the request")
 			.withCauseInstanceOf(PayloadTooDeepException.class);
 		assertThat(counter.statements()).isZero();
+	}
+
+	@Test
+	void tooDeepResultOrCheckpointIsRefusedLikeAPayload() {
+		for (String field : List.of("result", "checkpoint")) {
+			assertThatExceptionOfType(InvalidRequestException.class)
+				.isThrownBy(() -> BoundedJson.of(CoreDatabase.CODEC, field, nested(1_001), MEBIBYTE))
+				.withMessageContainingAll("'" + field + "'", "1,000 levels deep");
+		}
 	}
 
 	@Test

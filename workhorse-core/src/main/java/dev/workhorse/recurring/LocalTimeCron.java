@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -42,10 +43,10 @@ final class LocalTimeCron {
 		String[] fields = cron.toString().strip().split("\\s+", -1);
 		this.matchesEveryHour = coversEveryHour(fields[HOUR_INDEX]);
 		if (fields[DAY_OF_MONTH_INDEX].contains("L") || fields[DAY_OF_MONTH_INDEX].contains("W")) {
-			this.dayOfMonthFilter = Arrays.stream(fields[DAY_OF_MONTH_INDEX].split(","))
+			List<Predicate<LocalDate>> matchers = Arrays.stream(fields[DAY_OF_MONTH_INDEX].split(","))
 				.map(LocalTimeCron::dayOfMonthMatcher)
-				.reduce(Predicate::or)
-				.orElseThrow();
+				.toList();
+			this.dayOfMonthFilter = (date) -> matchers.stream().anyMatch((matcher) -> matcher.test(date));
 			fields[DAY_OF_MONTH_INDEX] = "*";
 			this.candidateTimes = CronExpression.parse(String.join(" ", fields));
 		}

@@ -55,7 +55,8 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	 * @param expression second, minute, hour, day of the month, month and day of the
 	 * week, for example {@code 0 0 6 * * MON-FRI}, or a macro such as {@code @daily}
 	 * @return the recurrence
-	 * @throws InvalidRequestException if it is not a cron expression, or never fires
+	 * @throws InvalidRequestException if it is not a cron expression, never fires, or has
+	 * over 10,000 characters
 	 */
 	public static Recurrence cron(String expression) {
 		return of(CronTimetable.parse(expression));

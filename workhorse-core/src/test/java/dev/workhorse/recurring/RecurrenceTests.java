@@ -130,6 +130,13 @@ class RecurrenceTests {
 	}
 
 	@Test
+	void refusalQuotesOnlyTheEndsOfALongExpression() {
+		assertThatExceptionOfType(InvalidRequestException.class)
+			.isThrownBy(() -> Recurrence.cron("x".repeat(9_000) + " * * * * *"))
+			.satisfies((ex) -> assertThat(ex.getMessage()).hasSizeLessThan(2_500).contains("x…x", "cannot be read"));
+	}
+
+	@Test
 	void intervalsAreCountedFromTheEpoch() {
 		Recurrence recurrence = Recurrence.every(Duration.ofMinutes(15));
 		assertThat(recurrence.next(Instant.parse("2026-12-17T10:07:00.5Z"))).isEqualTo("2026-12-17T10:15:00Z");

@@ -69,6 +69,23 @@ class RecurringJobsIntegrationTests {
 	}
 
 	@Test
+	void cronExpressionHasABoundButALongerStoredOneStillRuns() {
+		clock.freezeAt(NOON.plusSeconds(60));
+		assertThatExceptionOfType(InvalidRequestException.class)
+			.isThrownBy(() -> Recurrence.cron("0,".repeat(5_000_000) + "0 0 * * * *"))
+			.withMessageStartingWith("'cron' must be at most 10,000 characters but was 10,000,011 characters;");
+		assertThat(Recurrence.cron("0 0 0 " + "L,".repeat(4_990) + "L * *").next(NOON))
+			.isEqualTo("2026-12-31T00:00:00Z");
+		this.recurringJobs.put("long", "work", null, HOURLY);
+		database.jdbc()
+			.update("update workhorse.recurring_job set cron = repeat('0,', 10000) || '0 0 * * * *' where name = 'long'");
+		clock.advance(Duration.ofHours(1));
+		this.dispatchers.run();
+		assertThat(find("long").nextTimes()).startsWith(NOON.plus(Duration.ofHours(2)));
+		assertThat(this.recurringJobs.remove("long")).isTrue();
+	}
+
+	@Test
 	void nameThatANodeDeclaresCannotBeTakenNorRemoved() {
 		clock.freezeAt(NOON);
 		this.dispatchers.declare("declared", HOURLY);

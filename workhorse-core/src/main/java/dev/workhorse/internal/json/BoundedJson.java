@@ -8,6 +8,7 @@ import java.util.List;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadException;
+import dev.workhorse.payload.internal.PayloadTooDeepException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.TransientDataAccessResourceException;
@@ -56,9 +57,20 @@ public final class BoundedJson extends Writer {
 		catch (RuntimeException ex) {
 			// A codec may wrap this writer's IOException in an unchecked exception.
 			json.throwIfTooLarge(field, maxBytes);
-			throw ex;
+			throw (ex instanceof PayloadTooDeepException tooDeep) ? tooDeepException(field, tooDeep) : ex;
 		}
 		return (json.pieces.size() == 1) ? json.pieces.get(0) : String.join("", json.pieces);
+	}
+
+	private static InvalidRequestException tooDeepException(String field, PayloadTooDeepException cause) {
+		String bound = (cause.maxDepth().isPresent())
+				? "JSON at most %,d levels deep"
+					.formatted(Math.min(cause.maxDepth().getAsInt(), JsonCanonicalizer.MAX_DEPTH))
+				: "no deeper than its PayloadCodec allows";
+		InvalidRequestException invalid = new InvalidRequestException(field, bound,
+				"nested deeper, or containing itself");
+		invalid.initCause(cause);
+		return invalid;
 	}
 
 	public static long utf8Length(String text) {

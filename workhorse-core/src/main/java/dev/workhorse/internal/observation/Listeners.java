@@ -68,7 +68,7 @@ public final class Listeners {
 				}
 				String name = listener.getClass().getName();
 				if (this.failureLogThrottle.count(name + ex.getClass().getName()) == 0) {
-					logger.warn("A listener failed (logged once an hour): {}", name, ex);
+					logger.warn("A listener failed (logged once an hour): {}", name, LoggedError.of(ex));
 				}
 			}
 		}

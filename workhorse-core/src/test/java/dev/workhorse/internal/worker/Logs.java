@@ -2,11 +2,13 @@ package dev.workhorse.internal.worker;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
 import org.slf4j.LoggerFactory;
 
@@ -66,6 +68,17 @@ public final class Logs implements AutoCloseable {
 		return this.events.stream()
 			.filter((event) -> event.getThrowableProxy() != null || event.getFormattedMessage().contains("\n"))
 			.map((event) -> event.getLoggerName() + ": " + event.getFormattedMessage())
+			.toList();
+	}
+
+	/**
+	 * The exceptions that were logged, as a log file shows them.
+	 */
+	public List<String> printedErrors() {
+		return this.events.stream()
+			.map(ILoggingEvent::getThrowableProxy)
+			.filter(Objects::nonNull)
+			.map(ThrowableProxyUtil::asString)
 			.toList();
 	}
 

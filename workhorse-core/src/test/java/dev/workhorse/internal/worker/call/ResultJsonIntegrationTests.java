@@ -17,7 +17,6 @@ import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.payload.PayloadException;
-import dev.workhorse.payload.internal.PayloadTooDeepException;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.AutoClose;
@@ -47,7 +46,7 @@ class ResultJsonIntegrationTests {
 					Arguments.of(batch, InvalidRequestException.class, (Supplier<?>) () -> "x".repeat(2_000)),
 					Arguments.of(batch, InvalidRequestException.class, (Supplier<?>) () -> "a\0b"),
 					Arguments.of(batch, PayloadException.class, (Supplier<?>) () -> new Detached(List.of())),
-					Arguments.of(batch, PayloadTooDeepException.class, (Supplier<?>) Order::withALine)));
+					Arguments.of(batch, InvalidRequestException.class, (Supplier<?>) Order::withALine)));
 	}
 
 	@ParameterizedTest

@@ -89,6 +89,15 @@ class FailureLogIntegrationTests {
 		assertDeadLetter(dependent, "prerequisite");
 	}
 
+	@Test
+	void errorThatQuotesALargePayloadIsShortened() {
+		run("x".repeat(1_000_000), OPTIONS);
+		run("x".repeat(1_000_000), OPTIONS.maxAttempts(1));
+		assertThat(this.logs.printedErrors()).hasSize(2)
+			.allSatisfy((error) -> assertThat(error).hasSizeLessThan(30_000)
+				.contains("IllegalStateException: xxx", getClass().getName()));
+	}
+
 	private void assertDeadLetter(UUID job, String reason) {
 		assertThat(this.logs.containing("job " + job)).singleElement()
 			.asString()
@@ -111,7 +120,7 @@ class FailureLogIntegrationTests {
 				case "io" -> new IOException("Down for " + job.jobId());
 				case "permanent" -> new PermanentFailureException("Declined");
 				case "later" -> RetryLaterException.withoutAttempt("429", Duration.ofDays(1));
-				default -> new IllegalStateException();
+				default -> new IllegalStateException(payload);
 			};
 		});
 		return this.nodes
