@@ -17,7 +17,6 @@ import dev.workhorse.internal.worker.dispatch.QueueDispatcher;
 import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -92,13 +91,17 @@ class LimitedQueueGrowthIntegrationTests extends AbstractGrowthTests {
 		assertThat(blocks / 10).as("blocks a second").isBetween(100L, 15_000L);
 	}
 
-	@Test
-	void lingeringBatchHandlerAddsNoClaimsForBlockedKeys() {
-		HandlerDefinition batch = HandlerDefinition.ofBatch("batch", String.class, 10, (items) -> {
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 5 })
+	void lingeringBatchHandlerAddsNoClaimsForBlockedKeys(int lingering) {
+		HandlerDefinition batch = HandlerDefinition.ofBatch("batch", String.class, 100, (items) -> {
 		}).linger(Duration.ofMinutes(1));
-		assertFlat("statements for ten jobs beside blocked keys and a lingering batch", 200, (keys) -> {
+		assertFlat("statements for ten jobs beside blocked keys and a lingering batch of " + lingering, 200, (keys) -> {
 			start((payload, job) -> null, (builder) -> builder.ordered("default").handler(batch));
 			seedKeysBehindRetries(keys);
+			for (int i = 0; i < lingering; i++) {
+				this.node.queue().enqueue("batch", "", EnqueueOptions.defaults().concurrencyKey("batch-" + i));
+			}
 			return FrozenClock.during(this::statementsForTenJobs);
 		});
 	}

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
+import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
@@ -60,6 +61,18 @@ class StreamGrowthIntegrationTests extends AbstractGrowthTests {
 		assertThat(found).hasSize(1_801)
 			.isEqualTo(this.jdbc.queryForList("select job_id from workhorse.job_run where state = 'ready' order by 1",
 					UUID.class));
+	}
+
+	@Test
+	void pageThatStopsAtItsMaxBytesLosesNoHit() {
+		seed(500);
+		Iterator<SearchHit> hits = this.node.jobs()
+			.stream(JobSearch.all().childrenOf(OWNER).matching("rare"))
+			.iterator();
+		List<UUID> found = new ArrayList<>(List.of(hits.next().id()));
+		sql("update workhorse.job set concurrency_key = repeat('x', ?)", HeapShare.MAX_STATEMENT_BYTES / 300);
+		hits.forEachRemaining((hit) -> found.add(hit.id()));
+		assertThat(found).hasSize(500).doesNotHaveDuplicates();
 	}
 
 	private UUID newestJob() {
