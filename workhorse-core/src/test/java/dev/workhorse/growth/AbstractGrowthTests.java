@@ -79,8 +79,8 @@ abstract class AbstractGrowthTests {
 		assertFlat(measure, size, 1.5, cost);
 	}
 
-	/** Compare CPU times, which vary more than counts do. */
-	final void assertFlatCpu(String measure, int size, IntToLongFunction cost) {
+	/** Allow for CPU times that vary, or for small indexes that gain a level. */
+	final void assertRoughlyFlat(String measure, int size, IntToLongFunction cost) {
 		assertFlat(measure, size, 3, cost);
 	}
 

@@ -42,18 +42,19 @@ class DependentGrowthIntegrationTests extends AbstractGrowthTests {
 
 	@Test
 	void releaseDoesNotReadTheWaitingDependentsOfItsKey() {
-		assertFlat("blocks to release dependents behind waiting ones", 100, (size) -> blocksOfARelease(size, RELEASED));
+		assertRoughlyFlat("blocks to release dependents behind waiting ones", 100,
+				(size) -> blocksOfARelease(size, RELEASED));
 	}
 
 	@Test
 	void releaseOfManyReadsNeitherThemNorTheWaitingOnesForEachOther() {
-		assertFlat("blocks to release one of many dependents behind as many", 100,
+		assertRoughlyFlat("blocks to release one of many dependents behind as many", 100,
 				(size) -> blocksOfARelease(size, size));
 	}
 
 	@Test
 	void releaseDoesNotReadTheNoticesOfOtherKeys() {
-		assertFlat("blocks to release a dependent beside the notices of other keys", 100, (size) -> {
+		assertRoughlyFlat("blocks to release a dependent beside the notices of other keys", 100, (size) -> {
 			startEmpty();
 			enqueueDependents(this.node.queue().enqueue("work", "", LATER), 100, (i) -> "tenant-" + i % 10);
 			List<UUID> prerequisites = this.node.queue()

@@ -47,7 +47,7 @@ class ErasureGrowthIntegrationTests extends AbstractGrowthTests {
 	@Test
 	void errorOfAParentIsReadOnceForAllItsFailedChildren() {
 		SqlStatement statement = SqlStatement.load(JobErasure.class, "find-quoting-ancestors.sql");
-		assertFlatCpu("nanoseconds to find the parent that quotes a child", 200, (size) -> {
+		assertRoughlyFlat("nanoseconds to find the parent that quotes a child", 200, (size) -> {
 			MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(seedFailedChildren(size)));
 			Runnable find = () -> assertThat(this.jdbc.query(statement.text(), statement.bind(values),
 					(row, index) -> SqlValues.texts(row, "child_names").size()))
