@@ -90,8 +90,14 @@ public final class FailedSteps {
 		}
 	}
 
-	void onWorkFailed(String step, Exception exception) {
-		onThrown(new FailedTry(step, rowName(step, passedTries(step) + 1), exception));
+	/**
+	 * Note that a step's work has thrown.
+	 * @param inBrokenTransaction whether it began in a transaction that cannot commit
+	 */
+	void onWorkFailed(String step, Exception exception, boolean inBrokenTransaction) {
+		FailedTry failed = new FailedTry(step, rowName(step, passedTries(step) + 1), exception);
+		failed.inBrokenTransaction = inBrokenTransaction;
+		onThrown(failed);
 	}
 
 	// A transaction that is tried again must meet the failures that it had moved past
@@ -99,6 +105,7 @@ public final class FailedSteps {
 	private void onThrown(FailedTry failed) {
 		this.latest = failed;
 		this.rollbacks.afterRollback(() -> {
+			failed.inBrokenTransaction = false;
 			if (failed.passed) {
 				this.passedTriesByStep.merge(failed.step, -1, Integer::sum);
 			}
@@ -128,6 +135,14 @@ public final class FailedSteps {
 		if (this.steps.hasLostJobOwnership()) {
 			// The work may only have been interrupted, by a timeout or a shutdown.
 			throw new LeaseLostException(what);
+		}
+		if (failed.inBrokenTransaction) {
+			// All later work would fail in the same way, and the retry would skip it.
+			throw this.steps.halts()
+				.halt(new IllegalStateException(PrintableText
+					.of(("The handler cannot go on after the step '%s', because an "
+							+ "earlier failure has broken its transaction. Give work that may fail a transaction of its own")
+						.formatted(failed.step)), exception));
 		}
 		String json;
 		try {
@@ -205,6 +220,11 @@ public final class FailedSteps {
 
 		/** Whether the handler has taken another step since. */
 		private boolean passed;
+
+		/**
+		 * Whether the work began in a transaction that cannot commit, and is still open.
+		 */
+		private boolean inBrokenTransaction;
 
 		FailedTry(String step, String row, @Nullable Exception unstored) {
 			this.step = step;

@@ -58,7 +58,7 @@ public final class RollbackWatch {
 		// After a failed statement, PostgreSQL silently turns the commit into a rollback.
 		@Override
 		public void beforeCompletion() {
-			if (BoundTransactions.isAbortedOrRollbackOnly()) {
+			if (BoundTransactions.cannotCommit()) {
 				this.actions.complete(false);
 			}
 		}

@@ -5,8 +5,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.handler.CheckpointReadException;
+import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.internal.durable.SteppedJob.Refused;
 import dev.workhorse.operations.JobDetails;
@@ -173,6 +176,47 @@ class CaughtFailuresIntegrationTests {
 		this.job.run();
 		assertThat(this.job.run()).isNull();
 		assertThat(this.job.calls).containsExactly("card", "invoice", "ship", "ship");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "select 1 / 0", "select pg_terminate_backend(pg_backend_pid())" })
+	void rowsThatFailOnlyBecauseTheTransactionIsBrokenAreNotSkipped(String trouble) {
+		this.job.define(HandlerDefinition::inTransaction);
+		this.job.deploy((context) -> IntStream.rangeClosed(1, 5)
+			.forEach((row) -> SteppedJob.tolerate(() -> context.checkpoint("row " + row, Boolean.class, () -> {
+				database.jdbc().execute((row == 2) ? trouble : "select 1");
+				return this.job.calls.add("row " + row);
+			}))));
+		assertThat(this.job.run()).hasMessageContainingAll("'row 3'", "broken its transaction");
+		this.job.calls.clear();
+		assertThat(this.job.run()).isNull();
+		assertThat(failures()).containsExactly("row 2");
+		assertThat(this.job.calls).containsExactly("row 1", "row 3", "row 4", "row 5");
+	}
+
+	@Test
+	void handlerMayGoOnOnceItsBrokenTransactionHasEnded() {
+		this.job.deploy((context) -> {
+			SteppedJob.tolerate(() -> database.transaction().executeWithoutResult((status) -> {
+				context.checkpoint("first", Boolean.class, () -> true);
+				SteppedJob.tolerate(() -> database.jdbc().execute("select 1 / 0"));
+				this.job.effectThatFails(context, "card", 1);
+			}));
+			this.job.effect(context, "invoice");
+		});
+		assertThat(this.job.run()).isNull();
+		assertThat(failures()).containsExactly("card");
+	}
+
+	@Test
+	void unreadableSignalCannotBeTakenForATimeout() {
+		this.job.node().workflows().signal(this.job.id(), "approval", "yes");
+		this.job.deploy((context) -> {
+			SteppedJob.tolerate(() -> context.awaitSignal("approval", int[].class, DAY));
+			this.job.effect(context, "escalate");
+		});
+		assertThat(this.job.run()).isInstanceOf(CheckpointReadException.class);
+		assertThat(this.job.calls).isEmpty();
 	}
 
 	@Test

@@ -1,0 +1,42 @@
+package dev.workhorse.internal.durable;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The step of an attempt that has thrown without having failed, as when its value could
+ * not be stored or read. Its work may be done, or be done in the next run. So a handler
+ * that catches the exception may take that step again, but may not go on without it.
+ */
+final class UndecidedStep {
+
+	private final Halts halts;
+
+	private @Nullable String name;
+
+	private @Nullable RuntimeException error;
+
+	UndecidedStep(Halts halts) {
+		this.halts = halts;
+	}
+
+	void onThrown(String name, RuntimeException error) {
+		if (this.error == null) {
+			this.name = name;
+			this.error = error;
+		}
+	}
+
+	void onReached(String name) {
+		if (name.equals(this.name)) {
+			this.name = null;
+			this.error = null;
+		}
+	}
+
+	void haltIfPresent() {
+		if (this.error != null) {
+			throw this.halts.halt(this.error);
+		}
+	}
+
+}
