@@ -48,7 +48,7 @@ class OwnedAttemptsIntegrationTests extends AbstractPartsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "failed, true", "superseded, false" })
+	@CsvSource({ "failed, true", "cancelled, true", "superseded, false" })
 	void followerWakesThePromoterAndAFailureJobItsQueue(String ending, boolean ready) {
 		Attempt attempt = attempt();
 		this.owned.onResultRecorded(AttemptResult.released(attempt), new Ending(Ending.Kind.of(ending), true, false));
