@@ -4,11 +4,16 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
+import java.lang.reflect.Method;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -18,6 +23,8 @@ import dev.workhorse.internal.json.ReadBack;
 import dev.workhorse.payload.PayloadCodec;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.ReflectionUtils;
+
 /**
  * Serializes an exception with its {@linkplain PlainData plain data}, and without stack
  * traces. Any other member, such as a connection or a request with its credentials,
@@ -25,11 +32,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class ExceptionOutput extends ObjectOutputStream {
 
+	/** Reactor adds this suppressed exception, whose message needs its other members. */
+	private static final String REACTOR_TRACE = "reactor.core.publisher.FluxOnAssembly$OnAssemblyException";
+
+	/** The results of {@code buildList} and the like replace themselves by these. */
+	private static final Set<String> KOTLIN_SERIAL_FORMS = Set.of("kotlin.collections.builders.SerializedCollection",
+			"kotlin.collections.builders.SerializedMap");
+
 	private final PayloadCodec codec;
 
 	private final PlainData plainData = new PlainData();
 
-	private final Set<String> omittedClasses = new TreeSet<>();
+	private final Set<String> omitted = new TreeSet<>();
+
+	private final Set<Object> requestHeaders = Collections.newSetFromMap(new IdentityHashMap<>());
+
+	private int violations;
 
 	ExceptionOutput(OutputStream bytes, PayloadCodec codec) throws IOException {
 		super(new Bounded(bytes));
@@ -37,8 +55,8 @@ final class ExceptionOutput extends ObjectOutputStream {
 		enableReplaceObject(true);
 	}
 
-	Set<String> omittedClasses() {
-		return this.omittedClasses;
+	Set<String> omitted() {
+		return this.omitted;
 	}
 
 	@Override
@@ -46,11 +64,25 @@ final class ExceptionOutput extends ObjectOutputStream {
 		if (value instanceof StackTraceElement[]) {
 			return new StackTraceElement[0];
 		}
-		if (value instanceof Throwable) {
-			this.plainData.addFieldsOf(value.getClass());
+		if (value instanceof Throwable exception) {
+			return replaceException(exception);
 		}
-		if (PlainData.isSerialized(value.getClass())) {
+		if (this.requestHeaders.contains(value)) {
+			this.omitted.add("request headers");
+			return null;
+		}
+		if (PlainData.isSerialized(value.getClass()) || PlainData.isStandIn(value.getClass())) {
 			return value;
+		}
+		if (value instanceof Charset charset) {
+			return new StandIn.OfCharset(charset.name());
+		}
+		if (Violation.isOne(value)) {
+			this.omitted.add(Violation.OMITTED);
+			return Violation.of(value, this.violations++);
+		}
+		if (KOTLIN_SERIAL_FORMS.contains(value.getClass().getName())) {
+			return replaceObject(collectionOf(value));
 		}
 		// Kotlin and others have collections of their own.
 		if (value instanceof Map<?, ?> map) {
@@ -60,6 +92,24 @@ final class ExceptionOutput extends ObjectOutputStream {
 			return (values instanceof Set) ? new LinkedHashSet<>(values) : new ArrayList<>(values);
 		}
 		return (this.plainData.isWrittenAsJson(value.getClass())) ? toJsonOrOmit(value) : omit(value);
+	}
+
+	private static Object collectionOf(Object serialForm) {
+		Method resolver = Objects.requireNonNull(ReflectionUtils.findMethod(serialForm.getClass(), "readResolve"));
+		ReflectionUtils.makeAccessible(resolver);
+		return Objects.requireNonNull(ReflectionUtils.invokeMethod(resolver, serialForm));
+	}
+
+	private Throwable replaceException(Throwable exception) {
+		if (exception.getClass().getName().equals(REACTOR_TRACE)) {
+			return new Exception(exception.getMessage());
+		}
+		this.plainData.addFieldsOf(exception.getClass());
+		Object headers = SpringWeb.requestHeaders(exception);
+		if (headers != null) {
+			this.requestHeaders.add(headers);
+		}
+		return exception;
 	}
 
 	private @Nullable AsJson toJsonOrOmit(Object value) {
@@ -79,7 +129,7 @@ final class ExceptionOutput extends ObjectOutputStream {
 	}
 
 	private @Nullable AsJson omit(Object value) {
-		this.omittedClasses.add(value.getClass().getName());
+		this.omitted.add(value.getClass().getName());
 		return null;
 	}
 

@@ -1,7 +1,6 @@
 package dev.workhorse.internal.exceptions;
 
 import java.io.Serializable;
-import java.net.URI;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -17,15 +16,25 @@ import org.springframework.util.ReflectionUtils;
  */
 final class PlainData {
 
+	private static final int MAX_GENERIC_DEPTH = 5;
+
 	private static final Set<String> PACKAGES = Set.of("java.lang", "java.math", "java.time", "java.util",
 			"org.springframework.http", "org.springframework.util");
+
+	private static final Set<String> CLASSES = Set.of("java.net.URI", "org.postgresql.util.ServerErrorMessage");
 
 	/** The classes that the exceptions so far declare for their fields. */
 	private final Set<Class<?>> declaredClasses = new HashSet<>();
 
 	static boolean isSerialized(Class<?> type) {
-		return Serializable.class.isAssignableFrom(type) && (Throwable.class.isAssignableFrom(type) || type.isArray()
-				|| Enum.class.isAssignableFrom(type) || type == URI.class || PACKAGES.contains(type.getPackageName()));
+		return Serializable.class.isAssignableFrom(type)
+				&& (Throwable.class.isAssignableFrom(type) || type.isArray() || Enum.class.isAssignableFrom(type)
+						|| CLASSES.contains(type.getName()) || PACKAGES.contains(type.getPackageName()));
+	}
+
+	static boolean isStandIn(Class<?> type) {
+		return type == AsJson.class || type == StandIn.OfCharset.class || type == Violation.class
+				|| type == Violation.Getters.class;
 	}
 
 	boolean isWrittenAsJson(Class<?> type) {
@@ -33,17 +42,28 @@ final class PlainData {
 	}
 
 	void addFieldsOf(Class<?> exception) {
-		ReflectionUtils.doWithFields(exception, (field) -> add(ResolvableType.forField(field)));
+		ReflectionUtils.doWithFields(exception, (field) -> add(ResolvableType.forField(field, exception), 0));
 	}
 
-	private void add(ResolvableType type) {
+	private void add(ResolvableType type, int depth) {
 		if (type.isArray()) {
-			add(type.getComponentType());
+			add(type.getComponentType(), depth);
 			return;
 		}
-		this.declaredClasses.add(type.toClass());
-		for (Class<?> argument : type.resolveGenerics(Object.class)) {
-			this.declaredClasses.add(argument);
+		addWithSealedSubclasses(type.toClass());
+		// A type can be its own argument, as in Enum<E extends Enum<E>>.
+		if (depth < MAX_GENERIC_DEPTH) {
+			for (ResolvableType argument : type.getGenerics()) {
+				add(argument, depth + 1);
+			}
+		}
+	}
+
+	private void addWithSealedSubclasses(Class<?> type) {
+		if (this.declaredClasses.add(type) && type.isSealed()) {
+			for (Class<?> subclass : type.getPermittedSubclasses()) {
+				addWithSealedSubclasses(subclass);
+			}
 		}
 	}
 

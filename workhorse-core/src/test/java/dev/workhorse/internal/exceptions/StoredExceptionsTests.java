@@ -2,6 +2,7 @@ package dev.workhorse.internal.exceptions;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.Serializable;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
@@ -81,9 +82,20 @@ class StoredExceptionsTests {
 	@Test
 	void storedBytesRebuildNoOtherClass() {
 		assertThatIOException().isThrownBy(() -> read(serialize(new Declined(new File("a")))))
-			.withMessageContaining("REJECTED");
+			.withMessageContaining("java.io.File; class invalid for deserialization");
+		// The instance shares its descriptor with the class that is only named.
+		assertThatIOException().isThrownBy(() -> read(serialize(new Declined(List.of(File.class, new File("a"))))))
+			.withMessageContaining("java.io.File; class invalid for deserialization");
+		assertThatIOException().isThrownBy(() -> read(serialize(new Declined(new Receipt(7)))))
+			.withMessageContaining("Receipt; class invalid for deserialization");
 		assertThatIOException().isThrownBy(() -> read(serialize(new Declined(new AsJson("java.io.File", "\"a\"")))))
 			.withMessageContaining("declares no field");
+	}
+
+	@Test
+	void copyKeepsARecordAndAClassThatAreSerializable() throws IOException {
+		List<Object> details = List.of(new Receipt(7), File.class);
+		assertThat(((Declined) copy(new Declined(details))).details).isEqualTo(details);
 	}
 
 	private static byte[] serialize(Exception exception) {
@@ -93,6 +105,9 @@ class StoredExceptionsTests {
 	private Exception read(byte[] bytes) throws IOException {
 		return this.exceptions.read("{\"java\": \"" + Base64.getEncoder().encodeToString(bytes) + "\"}",
 				this.omitted::add);
+	}
+
+	record Receipt(int number) implements Serializable {
 	}
 
 	static final class Declined extends Exception {

@@ -112,6 +112,19 @@ class EncryptedFieldsIntegrationTests {
 	}
 
 	@Test
+	void storedFailureIsEncrypted() {
+		UUID id = this.queue.enqueue("payout.refused", new Secret(IBAN));
+		this.tester.runDue();
+		String base64 = this.jdbc.queryForObject(
+				"select value ->> 'java' from " + this.schema + ".checkpoint where failure_of = 'send'", String.class);
+		String decoded = new String(Base64.getDecoder().decode(base64), StandardCharsets.ISO_8859_1);
+		assertThat(storedRows() + decoded).doesNotContain(IBAN);
+		assertThat(decoded).contains(encrypted(IBAN));
+		this.tester.advance(Duration.ofHours(1));
+		assertThat(result(id)).isEqualTo(IBAN + ", " + IBAN);
+	}
+
+	@Test
 	void stepsSignalsAndResultsAreEncrypted() {
 		UUID id = this.queue.enqueue("account.open", Map.of());
 		this.tester.advance(Duration.ofHours(1));

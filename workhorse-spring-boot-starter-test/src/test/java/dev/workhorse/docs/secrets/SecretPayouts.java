@@ -65,11 +65,39 @@ class SecretPayouts {
 		job.awaitEvent("by secret", EventMatch.of("booked").where("/iban", iban), Payout.class, Duration.ofDays(1));
 	}
 
+	@JobHandler("payout.refused")
+	Secret sendToClosedAccount(Secret iban, JobContext job) {
+		try {
+			return job.effect("send", Secret.class, () -> {
+				throw new ClosedAccountException(new Payout(7, iban));
+			});
+		}
+		catch (ClosedAccountException ex) {
+			job.sleep("review", Duration.ofHours(1));
+			return new Secret(ex.payout.iban().value() + ", " + ((Secret) ex.details.get("iban")).value());
+		}
+	}
+
 	private void transfer(UUID idempotencyKey, String iban) {
 		this.transfers.putIfAbsent(idempotencyKey, iban);
 	}
 
 	record Confirmation(Secret code) {
+	}
+
+	@SuppressWarnings("serial")
+	static class ClosedAccountException extends RuntimeException {
+
+		private final Payout payout;
+
+		private final Map<String, Object> details;
+
+		ClosedAccountException(Payout payout) {
+			super("Cannot send " + payout);
+			this.payout = payout;
+			this.details = Map.of("iban", payout.iban());
+		}
+
 	}
 
 }
