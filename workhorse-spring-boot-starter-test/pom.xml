@@ -18,6 +18,7 @@
 		<internal>false</internal>
 		<api.doclint>all/protected</api.doclint>
 		<kotlin-compiler.version>2.3.21</kotlin-compiler.version>
+		<spring-ai.version>2.0.2</spring-ai.version>
 		<tink.version>1.24.0</tink.version>
 		<!-- Leave no process behind -->
 		<kotlin.compiler.daemon>false</kotlin.compiler.daemon>
@@ -170,6 +171,29 @@
 					<groupId>com.tngtech.archunit</groupId>
 					<artifactId>archunit-junit6</artifactId>
 					<scope>test</scope>
+				</dependency>
+				<dependency>
+					<!-- docs/recipes/agent.md -->
+					<groupId>org.springframework.ai</groupId>
+					<artifactId>spring-ai-model</artifactId>
+					<version>${spring-ai.version}</version>
+					<scope>test</scope>
+					<exclusions>
+						<!-- The recipe needs neither, and Spring and Reactor would detect them in all other tests -->
+						<exclusion>
+							<groupId>io.micrometer</groupId>
+							<artifactId>context-propagation</artifactId>
+						</exclusion>
+						<exclusion>
+							<groupId>org.springframework</groupId>
+							<artifactId>spring-messaging</artifactId>
+						</exclusion>
+						<exclusion>
+							<!-- Spring Data JPA brings a later one -->
+							<groupId>org.antlr</groupId>
+							<artifactId>antlr4-runtime</artifactId>
+						</exclusion>
+					</exclusions>
 				</dependency>
 				<dependency>
 					<groupId>org.springframework.boot</groupId>
