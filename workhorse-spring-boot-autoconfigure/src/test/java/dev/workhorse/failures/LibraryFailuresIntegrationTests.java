@@ -164,7 +164,7 @@ class LibraryFailuresIntegrationTests {
 		caught.assertSame((ex) -> catchException(() -> ex.getResponseBodyAs(Long.class)).getClass());
 		assertThat(caught.copy.getHeaders().getFirst("REQUEST-ID")).isEqualTo("r-17");
 		assertThat(caught.copy.getRequest()).isNull();
-		assertThat(caught.log).contains("lacks its field 'request'").hasLineCount(1);
+		assertThat(caught.log).isEmpty();
 	}
 
 	@Test
@@ -303,7 +303,7 @@ class LibraryFailuresIntegrationTests {
 		Call call = new Call(true, () -> JsonMapper.shared().readValue("{\"limit\": oops}", Refusal.class));
 		Caught<JacksonException> caught = catchTwice("plain", JacksonException.class, call);
 		caught.assertSame(JacksonException::getOriginalMessage);
-		assertThat(caught.log).contains("lacks its field '_processor'");
+		assertThat(caught.log).contains("lacks its exact message");
 	}
 
 	/**

@@ -4,7 +4,6 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
-import java.lang.reflect.Method;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,7 +12,6 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -22,8 +20,6 @@ import dev.workhorse.internal.json.BoundedJson;
 import dev.workhorse.internal.json.ReadBack;
 import dev.workhorse.payload.PayloadCodec;
 import org.jspecify.annotations.Nullable;
-
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Serializes an exception with its {@linkplain PlainData plain data}, and without stack
@@ -34,10 +30,6 @@ final class ExceptionOutput extends ObjectOutputStream {
 
 	/** Reactor adds this suppressed exception, whose message needs its other members. */
 	private static final String REACTOR_TRACE = "reactor.core.publisher.FluxOnAssembly$OnAssemblyException";
-
-	/** The results of {@code buildList} and the like replace themselves by these. */
-	private static final Set<String> KOTLIN_SERIAL_FORMS = Set.of("kotlin.collections.builders.SerializedCollection",
-			"kotlin.collections.builders.SerializedMap");
 
 	private final PayloadCodec codec;
 
@@ -81,9 +73,6 @@ final class ExceptionOutput extends ObjectOutputStream {
 			this.omitted.add(Violation.OMITTED);
 			return Violation.of(value, this.violations++);
 		}
-		if (KOTLIN_SERIAL_FORMS.contains(value.getClass().getName())) {
-			return replaceObject(collectionOf(value));
-		}
 		// Kotlin and others have collections of their own.
 		if (value instanceof Map<?, ?> map) {
 			return new LinkedHashMap<>(map);
@@ -92,12 +81,6 @@ final class ExceptionOutput extends ObjectOutputStream {
 			return (values instanceof Set) ? new LinkedHashSet<>(values) : new ArrayList<>(values);
 		}
 		return (this.plainData.isWrittenAsJson(value.getClass())) ? toJsonOrOmit(value) : omit(value);
-	}
-
-	private static Object collectionOf(Object serialForm) {
-		Method resolver = Objects.requireNonNull(ReflectionUtils.findMethod(serialForm.getClass(), "readResolve"));
-		ReflectionUtils.makeAccessible(resolver);
-		return Objects.requireNonNull(ReflectionUtils.invokeMethod(resolver, serialForm));
 	}
 
 	private Throwable replaceException(Throwable exception) {

@@ -19,7 +19,7 @@ final class PlainData {
 	private static final int MAX_GENERIC_DEPTH = 5;
 
 	private static final Set<String> PACKAGES = Set.of("java.lang", "java.math", "java.time", "java.util",
-			"org.springframework.http", "org.springframework.util");
+			"kotlin.collections.builders", "org.springframework.http", "org.springframework.util");
 
 	private static final Set<String> CLASSES = Set.of("java.net.URI", "org.postgresql.util.ServerErrorMessage");
 

@@ -2,8 +2,6 @@ package dev.workhorse.internal.exceptions;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
@@ -18,8 +16,6 @@ import dev.workhorse.internal.json.JsonText;
 import dev.workhorse.internal.observation.Causes;
 import dev.workhorse.internal.sql.StorableText;
 import dev.workhorse.payload.PayloadCodec;
-
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Converts an exception to JSON and back, with its class, its causes and its
@@ -51,7 +47,7 @@ public final class StoredExceptions {
 			out.writeObject(exception);
 			out.flush();
 			Set<String> omitted = new TreeSet<>(out.omitted());
-			findOtherLosses(exception, readCopy(bytes.toByteArray()), omitted);
+			findChangedMessages(exception, readCopy(bytes.toByteArray()), omitted);
 			omitted.forEach((name) -> json.withArrayProperty("without").add(name));
 			json.put("message", StorableText.of(exception.getMessage(), MAX_MESSAGE_LENGTH));
 		}
@@ -86,10 +82,9 @@ public final class StoredExceptions {
 	}
 
 	/**
-	 * Name the transient fields that the copy lacks, and a message that is computed from
-	 * something that it lacks.
+	 * Name each message that is computed from something that the copy lacks.
 	 */
-	private static void findOtherLosses(Exception exception, Exception copy, Set<String> omitted) {
+	private static void findChangedMessages(Exception exception, Exception copy, Set<String> omitted) {
 		List<Throwable> originals = Causes.of(exception);
 		List<Throwable> copies = Causes.of(copy);
 		for (int i = 0; i < Math.min(originals.size(), copies.size()); i++) {
@@ -98,18 +93,7 @@ public final class StoredExceptions {
 			if (!Objects.equals(original.getMessage(), copied.getMessage())) {
 				omitted.add("exact message of " + original.getClass().getName());
 			}
-			ReflectionUtils.doWithFields(original.getClass(), (field) -> {
-				if (field.get(original) != null && field.get(copied) == null) {
-					omitted.add("field '%s'".formatted(field.getName()));
-				}
-			}, (field) -> field.getDeclaringClass().isInstance(copied) && isReadableTransient(field));
 		}
-	}
-
-	// Opening a field of the JDK, where that is possible, would find the stack trace.
-	private static boolean isReadableTransient(Field field) {
-		return Modifier.isTransient(field.getModifiers()) && field.getDeclaringClass() != Throwable.class
-				&& field.trySetAccessible();
 	}
 
 }

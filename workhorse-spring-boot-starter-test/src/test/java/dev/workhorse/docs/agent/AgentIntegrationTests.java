@@ -187,7 +187,7 @@ class AgentIntegrationTests {
 	void agentThatIsCancelledWhileItRunsBeginsNoFurtherStep() {
 		UUID id = this.queue.enqueue(new Ticket(1, 42, "track\ntrack"));
 		this.shop.whileTracking = () -> this.jobs.cancel(id, AUDIT);
-		this.tester.ignoringFailures().runDue();
+		this.tester.runDue();
 		assertThat(state(id)).isEqualTo(JobState.CANCELLED);
 		assertThat(this.model.calls).isEqualTo(1);
 		assertThat(this.helpdesk.assigned).containsEntry(1L, AUDIT.reason());
