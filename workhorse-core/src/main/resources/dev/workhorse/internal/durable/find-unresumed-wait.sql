@@ -3,7 +3,8 @@
 -- lost lease makes it forget that it was suspended.
 -- Returns no row either if the handler may rightly take other steps than before that wait: after a rollback, an
 -- operator's retry or a replaced payload. Under a test's clock, which stands still, only minAttempts shows that the
--- request came after the job had begun.
+-- request came after the job had begun. A wait that the new payload has reached again keeps its start, but gets the
+-- fence of that claim, which is the claim's time in microseconds.
 -- Locks: none.
 -- Indexes: job_wait_pk, job_pk, checkpoint_pk, job_event_pk.
 select latest.name
@@ -19,7 +20,7 @@ where latest.kind <> 'child'
   and latest.after_rollback is not true
   and (
     select latest.fence <= job.retry_fence
-      or job.replaced_at > latest.since
+      or (job.replaced_at > latest.since and extract(epoch from job.replaced_at) * 1000000 >= latest.fence)
       or (job.replaced_at = latest.since and job.options -> 'minAttempts' is not null)
     from workhorse.job
     where job.id = :job_id
