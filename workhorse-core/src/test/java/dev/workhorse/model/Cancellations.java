@@ -17,7 +17,10 @@ final class Cancellations {
 	}
 
 	static List<Move> moves() {
-		return List.of(Move.sometimes(4, Cancellations::cancelBeforeAStep), Move.always(20, Cancellations::tellNode),
+		return List.of(Move.sometimes(4, Cancellations::cancelBeforeAStep),
+				Move.sometimes(3,
+						(draw) -> new Operators.Cancel(draw.job((job) -> job.isLive() && job.question != null), false)),
+				Move.always(20, Cancellations::tellNode),
 				Move.always(20, (draw) -> new Look(draw.handler((claim) -> isCancelled(claim) && !claim.cleansUp))));
 	}
 

@@ -67,6 +67,20 @@ final class Claim {
 	/** Whether its handler has seen its cancellation, and so may take new steps. */
 	boolean cleansUp;
 
+	Deployments.Version version = Deployments.Version.ORIGINAL;
+
+	boolean takesNewStep;
+
+	boolean hasToolValue;
+
+	/** How many failures of its tool the handler has caught. */
+	int refusals;
+
+	/** The last of them. */
+	Agents.@Nullable Refusal refusal;
+
+	boolean throwsStoredRefusal;
+
 	int nextInstruction;
 
 	final Map<String, Object> uncommittedSteps = new HashMap<>();
@@ -105,6 +119,11 @@ final class Claim {
 
 	boolean hasLease() {
 		return this.job.claim == this;
+	}
+
+	/** Whether it has its lease, and has not timed out. */
+	boolean ownsJob() {
+		return hasLease() && this.result == null;
 	}
 
 	boolean awaitsSlot() {

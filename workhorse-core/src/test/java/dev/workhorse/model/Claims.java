@@ -33,6 +33,7 @@ final class Claims {
 			job.claim = new Claim(job, node, held, world.now);
 			job.claim.keyLimit = world.ownLimits.inForce(job.options);
 			job.claim.secondRate = world.ownLimits.secondRate(job.options);
+			job.claim.version = world.version;
 			claims.add(job.claim);
 		}
 		world.claims.addAll(claims);

@@ -25,7 +25,7 @@ enum Decision {
 
 	private static Decision forSameWork(Request request, Job holder, long now) {
 		boolean open = (holder.request.mode() == Mode.WHILE_UNFINISHED) ? holder.isLive() : now < holder.keyExpiresAt;
-		if (holder.erased) {
+		if (holder.erased && !request.isOfAnotherCustomerThan(holder)) {
 			return afterErasure(request, holder, now);
 		}
 		return switch (request.mode()) {

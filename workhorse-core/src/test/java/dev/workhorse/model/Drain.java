@@ -14,6 +14,7 @@ record Drain() implements Step {
 	public void run(World world) {
 		world.queues.keySet().forEach((queue) -> world.run(new Operators.Resume(queue)));
 		world.parts.all().forEach((part) -> world.run(new Parts.Resume(part, true)));
+		world.run(new Deployments.Deploy(Deployments.Version.ORIGINAL));
 		world.run(new Events.DispatchEvents(0));
 		for (int node = 0; node < World.NODES; node++) {
 			world.run(new Claims.ReleaseAhead(node));

@@ -30,6 +30,10 @@ final class DurableSteps {
 		job.suspended = true;
 		job.wait = wait;
 		job.onProgress();
+		job.mustReachWait = wait == Wait.QUESTION;
+		if (wait == Wait.QUESTION && job.question == null) {
+			Questions.onAsked(world, job);
+		}
 	}
 
 	static boolean isWaitNew(Job job) {
@@ -64,12 +68,13 @@ final class DurableSteps {
 	}
 
 	private static boolean isSignalled(Job job) {
-		return job.wait == Wait.SIGNAL && !job.signals.isEmpty();
+		return (job.wait == Wait.SIGNAL && !job.signals.isEmpty())
+				|| (job.wait == Wait.QUESTION && Questions.isAnswered(job));
 	}
 
 	enum Wait {
 
-		SLEEP, CHILDREN, EVENT, SIGNAL
+		SLEEP, CHILDREN, EVENT, SIGNAL, QUESTION
 
 	}
 

@@ -54,10 +54,10 @@ final class Erasures {
 		}
 
 		private static void erase(World world, Job job) {
+			job.erased = true;
 			if (job.isLive()) {
 				world.finish(job, Job.State.CANCELLED);
 			}
-			job.erased = true;
 			job.dismissed = Recovery.isDead(job);
 			job.failedAtChild = false;
 			job.failedAtLink = false;

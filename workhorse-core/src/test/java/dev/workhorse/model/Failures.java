@@ -23,17 +23,30 @@ final class Failures {
 	}
 
 	static void onEnd(World world, Job job) {
-		boolean leavesSteps = job.superseded && !job.steps.isEmpty();
-		if (!(Recovery.isDead(job) || leavesSteps) || job.program != Program.COMPENSATED) {
+		boolean isAgent = job.program == Program.AGENT;
+		boolean cancelled = job.state == Job.State.CANCELLED && !job.erased && !job.purged;
+		boolean leavesSteps = (job.superseded || (cancelled && isAgent)) && hasStoredValue(job);
+		if (!(Recovery.isDead(job) || leavesSteps) || !(isAgent || job.program == Program.COMPENSATED)) {
 			return;
 		}
-		List<Store.Row> rows = world.newRows().stream().filter((row) -> job.id.equals(row.failureOf())).toList();
+		List<Store.Row> rows = world.store.readAsCaller()
+			.stream()
+			.filter((row) -> job.id.equals(row.failureOf()) && !world.jobs.containsKey(row.id()))
+			.toList();
 		Violation.expect(1, rows.size(), "number of new failure jobs", job);
 		Options options = job.options.untimed().withMaxAttempts(0);
 		Job failureJob = world.accept(job + "f" + world.jobs.size(), rows.get(0).id())
-			.define(Program.FAILURE, options, job.content);
+			.define((isAgent) ? Program.CLEAN_UP : Program.FAILURE, options, job.content);
 		world.reached((job.failureJob != null) ? "second failure job" : "failure job");
+		if (cancelled) {
+			world.reached("failure job of a cancelled job");
+		}
 		link(job, failureJob);
+	}
+
+	/** Neither a wait nor a stored failure leaves anything to undo. */
+	private static boolean hasStoredValue(Job job) {
+		return job.steps.keySet().stream().anyMatch((name) -> !name.equals(DurableSteps.WAIT));
 	}
 
 	static void onRedrive(Job dead, Job redrive) {
@@ -58,13 +71,13 @@ final class Failures {
 		return job.compensated || preventsRecovery(job);
 	}
 
-	/** Read the failure, and undo the steps of every second job. */
+	/** Read the failure, and undo the steps of every second job that is not an agent. */
 	record Compensate() implements Program.Instruction {
 
 		@Override
 		public void perform(World world, Claim claim, Options unused) {
 			Job letter = Objects.requireNonNull(claim.job.failureOf);
-			boolean undoes = letter.acceptedAt / Time.TICK % 2 == 0;
+			boolean undoes = claim.job.program == Program.FAILURE && letter.acceptedAt / Time.TICK % 2 == 0;
 			Object answer = Handlers.call(claim, (context) -> {
 				JobFailure failure = Objects.requireNonNull(context.failure());
 				if (undoes) {

@@ -86,6 +86,23 @@ final class Job {
 
 	final List<Signals.Signal> signals = new ArrayList<>();
 
+	/** The messages of the stored failures of an agent's tool, in order. */
+	final List<String> refusals = new ArrayList<>();
+
+	int toolCalls;
+
+	/** Whether it became a dead letter by throwing its last stored failure. */
+	boolean diedOfRefusal;
+
+	/** The questions that it has ever asked. */
+	final List<Questions.Asked> questions = new ArrayList<>();
+
+	/** The question that is stored. */
+	Questions.@Nullable Asked question;
+
+	/** Whether it must reach its question again before it takes a new step. */
+	boolean mustReachWait;
+
 	final Map<String, Job> children = new LinkedHashMap<>();
 
 	@Nullable Job parent;
@@ -162,6 +179,9 @@ final class Job {
 
 	boolean erased;
 
+	/** Whether a purge has ended it as cancelled, because its node died. */
+	boolean purged;
+
 	boolean forEvent;
 
 	/** The job that handles its latest final failure. */
@@ -218,7 +238,7 @@ final class Job {
 	/** Whether it waits for its first attempt. */
 	boolean isNew() {
 		return this.state == State.PENDING && this.attempts == 0 && !this.postponed && this.retryRequests.isEmpty()
-				&& (!this.aborted || (this.steps.isEmpty() && this.children.isEmpty()));
+				&& (!this.aborted || (this.steps.isEmpty() && this.refusals.isEmpty() && this.children.isEmpty()));
 	}
 
 	/** An aborted job without steps is as good as new, but its handler has run. */

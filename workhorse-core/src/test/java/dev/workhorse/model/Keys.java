@@ -144,6 +144,7 @@ final class Keys {
 			job.mayHoldGroup = false;
 		}
 		job.failedAtChild = false;
+		job.mustReachWait = false;
 		job.request = request;
 		job.define(request.program(), request.options(), request.content());
 	}

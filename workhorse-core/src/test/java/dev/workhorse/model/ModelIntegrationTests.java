@@ -18,6 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.core.io.ClassPathResource;
@@ -47,9 +49,13 @@ class ModelIntegrationTests {
 	 */
 	private static final int MAX_MISSING_OUTCOMES = TestSize.of(3, 0);
 
-	private static final long SEED = TestSeed.or(62);
+	private static final long SEED = TestSeed.or(131);
 
 	private static final int SEQUENCES_PER_LOG_LINE = 200;
+
+	private static final Map<String, QueueKind> ONE_QUEUE = Map.of("a", new QueueKind(false, 0, 0, 0, 0, 1));
+
+	private static final Step WORK = new Claims.Work(0, "a", 1);
 
 	private static final Logger logger = (Logger) LoggerFactory.getLogger(ModelIntegrationTests.class);
 
@@ -105,13 +111,11 @@ class ModelIntegrationTests {
 
 	@Test
 	void occurrenceOfARemovedScheduleWaitsForItsTimedOutHandler() {
-		Map<String, QueueKind> queues = Map.of("a", new QueueKind(false, 0, 0, 0, 0, 1));
-		Step work = new Claims.Work(0, "a", 1);
-		try (Store store = new Store(); World world = new World(store, queues, logger::debug)) {
+		try (Store store = new Store(); World world = new World(store, ONE_QUEUE, logger::debug)) {
 			List.of(new Schedules.PutSchedule(1, Program.PLAIN, Options.in("a"), Schedules.Timing.INTERVAL),
-					new Cluster.Advance(2), new Schedules.Fire(0, "s"), work,
+					new Cluster.Advance(2), new Schedules.Fire(0, "s"), WORK,
 					new Handlers.Handle("s#1", Handlers.Action.TIME_OUT, true, Options.in("a")), new Cluster.Advance(1),
-					new Cluster.Poll(0), new Schedules.ControlSchedule(Schedules.Control.REMOVE), work)
+					new Cluster.Poll(0), new Schedules.ControlSchedule(Schedules.Control.REMOVE), WORK)
 				.forEach(world::run);
 			assertThat(world.job("s").attempts).isOne();
 			world.run(new Drain());
@@ -121,24 +125,82 @@ class ModelIntegrationTests {
 
 	@Test
 	void jobThatIsCancelledAfterAnAbortKeepsItsKey() {
-		Map<String, QueueKind> queues = Map.of("a", new QueueKind(false, 0, 0, 0, 0, 1));
 		Step request = new Requests.Send(
 				List.of(new Request(1, Mode.IDEMPOTENT, Request.Key.K1, Program.PLAIN, Options.in("a"), 1)));
-		try (Store store = new Store(); World world = new World(store, queues, logger::debug)) {
-			List.of(request, new Claims.Work(0, "a", 1), new Aborts.Abort("j1#1"), new Operators.Cancel("j1", false),
-					request)
+		try (Store store = new Store(); World world = new World(store, ONE_QUEUE, logger::debug)) {
+			List.of(request, WORK, new Aborts.Abort("j1#1"), new Operators.Cancel("j1", false), request)
 				.forEach(world::run);
 			assertThat(world.job("j1").aborted).isTrue();
 			assertThat(store.read()).extracting(Store.Row::state).containsExactly(Job.State.CANCELLED);
 		}
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "ORIGINAL, answer received", "GUARDED, changed() is false in a replay",
+			"ANY_ORDER, new step before a wait", "OTHER_QUESTION, held at another question" })
+	void agentIsHeldByANewStepAndRetriedAfterItsStoredFailure(Deployments.Version next, String outcome) {
+		List<String> outcomes = new ArrayList<>();
+		try (Store store = new Store(); World world = new World(store, ONE_QUEUE, outcomes::add)) {
+			List.of(startAgent(1, 2), WORK, finish("j1#1"), new Questions.Answer("j1", 1, 1),
+					new Deployments.Deploy(Deployments.Version.NEW_STEP), new Cluster.Poll(0), WORK, finish("j1#2"),
+					new Deployments.Deploy(next), new Cluster.Advance(2), new Cluster.Poll(0), WORK, finish("j1#3"),
+					new Drain(), new Retries.RetryOne("j1", 1), new Drain())
+				.forEach(world::run);
+			assertThat(outcomes).containsSubsequence("held at a new step", outcome,
+					"stored failure thrown with attempts left", "retry reopens a failed step",
+					"step succeeds after a stored failure");
+			assertThat(world.job("j1").state).isEqualTo(Job.State.SUCCEEDED);
+		}
+	}
+
+	@Test
+	void agentThatHasWaitedAgainWithAReplacedPayloadIsHeldByANewStep() {
+		List<String> outcomes = new ArrayList<>();
+		try (Store store = new Store(); World world = new World(store, ONE_QUEUE, outcomes::add)) {
+			List.of(startAgent(1, 4), WORK, finish("j1#1"), startAgent(2, 8), WORK, finish("j1#2"),
+					new Questions.Answer("j1", 1, 1), new Deployments.Deploy(Deployments.Version.NEW_STEP),
+					new Cluster.Poll(0), WORK, finish("j1#3"))
+				.forEach(world::run);
+			assertThat(outcomes).containsSubsequence("DEDUPE REPLACE", "held at a new step");
+		}
+	}
+
+	@Test
+	void agentThatReachesAStepTwiceFailsItsAttempt() {
+		List<String> outcomes = new ArrayList<>();
+		try (Store store = new Store(); World world = new World(store, ONE_QUEUE, outcomes::add)) {
+			List.of(startAgent(1, 1), WORK, finish("j1#1"), new Questions.Answer("j1", 1, 1), new Cluster.Poll(0), WORK,
+					new Agents.RepeatTool("j1#2"), new Drain())
+				.forEach(world::run);
+			assertThat(outcomes).containsSubsequence("step reached twice", "attempt FAILED, job PENDING",
+					"answer received");
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1, 2", "2, 1" })
+	void cancelledAgentHasAFailureJobOnlyIfItsToolHasAnswered(int refusals, int jobs) {
+		try (Store store = new Store(); World world = new World(store, ONE_QUEUE, logger::debug)) {
+			List.of(startAgent(1, refusals), WORK, finish("j1#1"), new Operators.Cancel("j1", false), new Drain())
+				.forEach(world::run);
+			assertThat(store.read()).hasSize(jobs);
+		}
+	}
+
+	private static Step startAgent(int number, int content) {
+		return new Requests.Send(
+				List.of(new Request(number, Mode.DEDUPE, Request.Key.K1, Program.AGENT, Options.in("a"), content)));
+	}
+
+	private static Step finish(String handler) {
+		return new Handlers.Handle(handler, Handlers.Action.FINISH, true, Options.in("a"));
+	}
+
 	@Test
 	void removingAnOverrideThatHasEndedChangesNothing() {
-		Map<String, QueueKind> queues = Map.of("a", new QueueKind(false, 0, 0, 0, 0, 1));
 		OwnLimits.Layer override = new OwnLimits.Layer("a", "x", true);
 		List<String> outcomes = new ArrayList<>();
-		try (Store store = new Store(); World world = new World(store, queues, outcomes::add)) {
+		try (Store store = new Store(); World world = new World(store, ONE_QUEUE, outcomes::add)) {
 			List.of(new OwnLimits.Put(override, new OwnLimits.Limit(1, 0, 0), 1), new Cluster.Advance(2),
 					new OwnLimits.Put(override, OwnLimits.Limit.NONE, 0))
 				.forEach(world::run);

@@ -11,7 +11,7 @@ enum Program {
 
 	PLAIN("plain"), ONE_ATTEMPT("one-attempt"), TRANSACTIONAL("transactional"), SLEEPER("sleeper"), PARENT("parent"),
 	WAITER("waiter"), SIGNALLED("signalled"), BATCH("batch"), COMPENSATED("compensated"),
-	FAILURE("compensated:failure");
+	FAILURE("compensated:failure"), AGENT("agent"), CLEAN_UP("agent:failure");
 
 	static final int DEFAULT_ATTEMPTS = 2;
 
@@ -25,14 +25,16 @@ enum Program {
 
 	/** Those that callers can ask for. */
 	static List<Program> requested() {
-		return Stream.of(values()).filter((program) -> program != FAILURE).toList();
+		return Stream.of(values()).filter((program) -> program != FAILURE && program != CLEAN_UP).toList();
 	}
 
 	List<Instruction> instructions() {
 		return switch (this) {
 			case PLAIN, ONE_ATTEMPT, BATCH -> List.of();
 			case COMPENSATED -> List.of(new DurableSteps.Checkpoint());
-			case FAILURE -> List.of(new Failures.Compensate());
+			case FAILURE, CLEAN_UP -> List.of(new Failures.Compensate());
+			case AGENT -> List.of(new Deployments.Guard(), new Deployments.TakeNewStep(), new Agents.TryTool(),
+					new Agents.TryTool(), new Questions.Ask(), new Agents.GiveUp());
 			case TRANSACTIONAL -> List.of(new DurableSteps.Effect(), new DurableSteps.Checkpoint());
 			case SLEEPER -> List.of(new DurableSteps.Checkpoint(), new DurableSteps.Sleep());
 			case PARENT ->
@@ -58,6 +60,7 @@ enum Program {
 			case TRANSACTIONAL -> definition.inTransaction();
 			case BATCH -> Batches.definition(this.type);
 			case FAILURE -> COMPENSATED.definition().asFailureHandler();
+			case CLEAN_UP -> AGENT.definition().asFailureHandler().onCancel();
 			default -> definition;
 		};
 	}

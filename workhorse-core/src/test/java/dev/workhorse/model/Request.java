@@ -33,10 +33,13 @@ record Request(int number, Mode mode, Key key, Program program, Options options,
 
 	/** Whether a job with this request's key is of another customer or type. */
 	boolean isForOtherWorkThan(Job job) {
-		String group = (job.erased) ? null : job.options.group();
-		boolean otherCustomer = this.resolved && group != null && this.options.group() != null
-				&& !group.equals(this.options.group());
-		return otherCustomer || (this.mode != Mode.DEBOUNCE && this.program != job.program);
+		return isOfAnotherCustomerThan(job) || (this.mode != Mode.DEBOUNCE && this.program != job.program);
+	}
+
+	/** An erased job keeps a hash of its concurrency key to tell that. */
+	boolean isOfAnotherCustomerThan(Job job) {
+		String group = job.options.group();
+		return this.resolved && group != null && this.options.group() != null && !group.equals(this.options.group());
 	}
 
 	private Options given() {

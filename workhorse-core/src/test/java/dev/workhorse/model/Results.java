@@ -86,6 +86,7 @@ final class Results {
 		// a node does not see the database's clock move after the claim
 		else if (claim.result == Claim.Result.FAILED_PERMANENTLY || job.attempts >= job.lastAttempt()
 				|| claim.claimedAt + backoff > job.options.deadlineTime()) {
+			job.diedOfRefusal = claim.throwsStoredRefusal;
 			world.finish(job, Job.State.FAILED);
 		}
 		else {
@@ -97,6 +98,7 @@ final class Results {
 	static void recover(World world, Claim claim) {
 		Job job = claim.job;
 		if (job.cancelRequested || (claim.purged && claim.ahead)) {
+			job.purged = !job.cancelRequested;
 			world.finish(job, Job.State.CANCELLED);
 		}
 		else if (isFollowed(world, job)) {

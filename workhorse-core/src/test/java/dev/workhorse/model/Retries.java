@@ -99,7 +99,10 @@ final class Retries {
 		job.place = (ordered) ? job.firstPlace : job.firstPlace.or(job.acceptedAt).or(world.now);
 		job.place = (job.dueAt > world.now) ? job.place.or(job.dueAt) : job.place;
 		job.place = (job.isRecoveredOccurrence()) ? Place.ANY : job.place;
+		job.mustReachWait = false;
 		restartWait(world, job);
+		Questions.onRetry(world, job);
+		Agents.onRetry(world, job);
 		world.keys.restore(job, job);
 		Job parent = job.parent;
 		if (parent != null && parent.state == Job.State.PENDING && parent.attempts > 0) {

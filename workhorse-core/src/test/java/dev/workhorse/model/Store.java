@@ -171,7 +171,16 @@ final class Store implements AutoCloseable {
 	}
 
 	List<Row> read() {
-		return this.jdbc.query((connection) -> connection.prepareStatement(READ), (row, index) -> Row.of(row));
+		return read(this.jdbc);
+	}
+
+	/** Read within the caller's transaction, if there is one. */
+	List<Row> readAsCaller() {
+		return read(new JdbcTemplate(this.application));
+	}
+
+	private static List<Row> read(JdbcTemplate jdbc) {
+		return jdbc.query((connection) -> connection.prepareStatement(READ), (row, index) -> Row.of(row));
 	}
 
 	/** Every step ends with both, so they share a round trip. */

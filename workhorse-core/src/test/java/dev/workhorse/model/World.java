@@ -59,6 +59,8 @@ final class World implements AutoCloseable {
 
 	long now = Time.START;
 
+	Deployments.Version version = Deployments.Version.ORIGINAL;
+
 	World(Store store, Map<String, QueueKind> queues, Consumer<String> outcomes) {
 		this.store = store;
 		this.queues = new TreeMap<>(queues);
