@@ -33,7 +33,8 @@ final class FailureTraffic implements Traffic {
 			from workhorse.job_failure as failure
 			join stored on stored.id = failure.failure_job_id
 			cross join lateral (select count(*) as postings from posting where posting.job_id = failure.job_id) as effects
-			where (postings, compensated_at is not null) <> (cast(stored.state = 'succeeded' as integer), stored.state = 'succeeded')
+			where starts_with(stored.type, ?)
+			  and (postings, compensated_at is not null) <> (cast(stored.state = 'succeeded' as integer), stored.state = 'succeeded')
 			""";
 
 	private static final String IN_ANOTHER_QUEUE = """
@@ -67,7 +68,7 @@ final class FailureTraffic implements Traffic {
 	public void check(Evidence evidence) {
 		evidence.checkRequestsThatMayFail(KIND);
 		evidence.check("a dead letter has one failure job, and no other job has", NOT_ONE_FAILURE_JOB, KIND);
-		evidence.check("a transactional failure handler compensates once", NOT_COMPENSATED_ONCE);
+		evidence.check("a transactional failure handler compensates once", NOT_COMPENSATED_ONCE, KIND);
 		evidence.check("jobs and failure jobs are in the queue of their type", IN_ANOTHER_QUEUE, KIND);
 	}
 

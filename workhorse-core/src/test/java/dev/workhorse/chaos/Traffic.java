@@ -58,7 +58,7 @@ interface Traffic {
 				new RedriveTraffic(), new FailureTraffic(), new ProviderTraffic(), new ErasureTraffic(),
 				new DirectTraffic(), new EffectTraffic(), new AbortTraffic(), new WhileUnfinishedTraffic(),
 				new CopyTraffic(), new PausedTraffic(), new OrderedEventTraffic(), new WithdrawnTraffic(),
-				new OwnLimitsTraffic(), new MovedTraffic(), new BusyTraffic());
+				new OwnLimitsTraffic(), new MovedTraffic(), new BusyTraffic(), new AgentTraffic());
 	}
 
 }
