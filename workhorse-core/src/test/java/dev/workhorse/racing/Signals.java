@@ -49,7 +49,7 @@ final class Signals implements Feature {
 	public void unblock(Caller caller) {
 		for (SignalWait wait : caller.node().workflows().signalWaits(null, 100).items()) {
 			// A second signal would hide a lost wake-up.
-			if (!this.signalled.contains(wait.jobId())) {
+			if (wait.questionId() == null && !this.signalled.contains(wait.jobId())) {
 				signal(caller, wait.jobId());
 			}
 		}
