@@ -75,16 +75,17 @@ record AwaitedChild(Child child, boolean live, @Nullable String result, long res
 	/**
 	 * Throw the failures of children that did not succeed.
 	 */
-	static void requireSuccess(List<AwaitedChild> children, FailedWaits failedWaits) {
+	static void requireSuccess(List<AwaitedChild> children, AttemptSteps steps) {
 		List<ChildFailedException> failures = children.stream()
 			.map(AwaitedChild::child)
 			.filter((child) -> !JobState.SUCCEEDED.label().equals(child.end()))
 			.map(ChildFailedException::new)
 			.toList();
 		if (!failures.isEmpty()) {
+			failures.forEach(steps.failedChildren()::onThrown);
 			failures.stream().skip(1).forEach(failures.get(0)::addSuppressed);
 			List<String> names = failures.stream().map((failure) -> failure.child().name()).toList();
-			throw failedWaits.add(StepKind.CHILD, names, failures.get(0));
+			throw steps.failedWaits().add(StepKind.CHILD, names, failures.get(0));
 		}
 	}
 

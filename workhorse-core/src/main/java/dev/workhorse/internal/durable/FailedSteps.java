@@ -15,6 +15,7 @@ import dev.workhorse.internal.api.PrintableText;
 import dev.workhorse.internal.observation.Causes;
 import dev.workhorse.internal.sql.DisplayText;
 import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.BoundTransactions;
 import dev.workhorse.internal.transaction.RollbackWatch;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,8 @@ public final class FailedSteps {
 	/** The failure that the handler has been given since its last step. */
 	private volatile @Nullable FailedTry latest;
 
+	private boolean hasReplayed;
+
 	FailedSteps(DurableExecution durable, AttemptSteps steps) {
 		this.durable = durable;
 		this.steps = steps;
@@ -69,7 +72,7 @@ public final class FailedSteps {
 		if (stored == null) {
 			return null;
 		}
-		moveOn();
+		this.steps.moveOn();
 		this.steps.replay().pass(stored);
 		Exception copy = read(step, stored);
 		remember(copy, row);
@@ -78,11 +81,17 @@ public final class FailedSteps {
 	}
 
 	private Exception read(String step, Step stored) {
-		String json = Objects.requireNonNull(this.durable.loadStepValue(this.steps.scope().lease().jobId(), stored));
+		if (!this.hasReplayed) {
+			this.hasReplayed = true;
+			this.steps.log(("The step '%s' throws its stored failure without running its work. Retrying the job runs "
+					+ "such a step again only if the handler has ended with that exception, or with one that it caused")
+				.formatted(step));
+		}
 		try {
 			return this.durable.exceptions()
-				.read(json, (missing) -> this.steps.log(("The stored failure of step '%s' "
-						+ "lacks its %s. If the handler needs that, catch the exception inside the work, and return a value")
+				.read(Objects.requireNonNull(this.steps.loadValue(stored)), (missing) -> this.steps.log(("The stored "
+						+ "failure of step '%s' lacks its %s. If the handler needs that, catch the exception inside the "
+						+ "work, and return a value")
 					.formatted(step, missing)));
 		}
 		catch (IOException ex) {
@@ -104,8 +113,10 @@ public final class FailedSteps {
 	// again. The one that has ended it is used up.
 	private void onThrown(FailedTry failed) {
 		this.latest = failed;
+		failed.couldStillCommit = !BoundTransactions.isRefusedByParticipant();
 		this.rollbacks.afterRollback(() -> {
 			failed.inBrokenTransaction = false;
+			failed.couldStillCommit = false;
 			if (failed.passed) {
 				this.passedTriesByStep.merge(failed.step, -1, Integer::sum);
 			}
@@ -121,8 +132,14 @@ public final class FailedSteps {
 		if (failed == null) {
 			return;
 		}
-		if (failed.unstored != null) {
-			store(failed, failed.unstored);
+		if (this.steps.hasLostJobOwnership()) {
+			// The work may only have been interrupted, by a timeout or a shutdown.
+			throw new LeaseLostException("the failure of step '%s'".formatted(failed.step));
+		}
+		requireUsableTransaction(failed);
+		Exception exception = failed.unstored;
+		if (exception != null) {
+			store(failed.step, failed.row, write(failed, exception), exception);
 			failed.unstored = null;
 		}
 		failed.passed = true;
@@ -130,51 +147,57 @@ public final class FailedSteps {
 		this.latest = null;
 	}
 
-	private void store(FailedTry failed, Exception exception) {
-		String what = "the failure of step '%s'".formatted(failed.step);
-		if (this.steps.hasLostJobOwnership()) {
-			// The work may only have been interrupted, by a timeout or a shutdown.
-			throw new LeaseLostException(what);
-		}
+	private void requireUsableTransaction(FailedTry failed) {
+		// All later work would fail in the same way, and the retry would skip it.
 		if (failed.inBrokenTransaction) {
-			// All later work would fail in the same way, and the retry would skip it.
-			throw this.steps.halts()
-				.halt(new IllegalStateException(PrintableText
-					.of(("The handler cannot go on after the step '%s', because an "
-							+ "earlier failure has broken its transaction. Give work that may fail a transaction of its own")
-						.formatted(failed.step)), exception));
+			throw refuse(failed, "an earlier failure has broken its transaction. Give work that may fail a "
+					+ "transaction of its own");
 		}
-		String json;
+		// The stored failure would take the same way in each attempt.
+		if (failed.couldStillCommit && BoundTransactions.isRefusedByParticipant()) {
+			throw refuse(failed, "its exception has left a @Transactional method, which has marked the transaction as "
+					+ "rollback-only. Catch it in that method, or name it in noRollbackFor");
+		}
+	}
+
+	private String write(FailedTry failed, Exception exception) {
 		try {
-			json = this.durable.exceptions().write(exception);
+			return this.durable.exceptions().write(exception);
 		}
 		catch (IOException ex) {
-			throw this.steps.halts()
-				.halt(new IllegalStateException(
-						PrintableText.of(("The handler cannot go on, because %s cannot be stored. "
-								+ "Catch the exception inside the work, and return a value. %s")
-							.formatted(what, ex)),
-						exception));
+			throw refuse(failed,
+					"its exception cannot be stored. Catch it inside the work, and return a value. " + ex.getMessage());
 		}
-		Step row = Step.failure(failed.row, this.steps.storedSteps().nextSeq(), json);
-		MapSqlParameterSource values = row.values(this.steps.scope().lease(), String.class)
+	}
+
+	private Halt refuse(FailedTry failed, String reason) {
+		String message = "The handler cannot go on after the step '%s', because %s".formatted(failed.step, reason);
+		return this.steps.halts().halt(new IllegalStateException(PrintableText.of(message), failed.unstored));
+	}
+
+	/**
+	 * Store the failure of one try, as an effect is stored.
+	 */
+	void store(String step, String row, String json, Exception exception) {
+		Step failure = Step.failure(row, this.steps.storedSteps().nextSeq(), json);
+		MapSqlParameterSource values = failure.values(this.steps.scope().lease(), String.class)
 			.addValue("value", DisplayText.of(json), Types.VARCHAR)
-			.addValue("failure_of", failed.step);
-		Effect effect = new Effect(what, COMMIT_FAILURE, values, null);
+			.addValue("failure_of", step);
+		Effect effect = new Effect("the failure of step '%s'".formatted(step), COMMIT_FAILURE, values, null);
 		this.steps.runUnderLease(() -> this.steps.effects().store(effect));
-		this.steps.storedSteps().addEffect(row, this.steps.effects().areAllStored());
-		remember(exception, failed.row);
+		this.steps.storedSteps().addEffect(failure, this.steps.effects().areAllStored());
+		remember(exception, row);
 	}
 
 	private int passedTries(String step) {
 		return this.passedTriesByStep.getOrDefault(step, 0);
 	}
 
-	private static String rowName(String step, int number) {
+	static String rowName(String step, int number) {
 		return step + SEPARATOR + number;
 	}
 
-	private synchronized void remember(Exception exception, String row) {
+	synchronized void remember(Exception exception, String row) {
 		this.rowsByException.put(exception, row);
 	}
 
@@ -225,6 +248,9 @@ public final class FailedSteps {
 		 * Whether the work began in a transaction that cannot commit, and is still open.
 		 */
 		private boolean inBrokenTransaction;
+
+		/** Whether the step has thrown in a transaction that no participant had refused. */
+		private boolean couldStillCommit;
 
 		FailedTry(String step, String row, @Nullable Exception unstored) {
 			this.step = step;

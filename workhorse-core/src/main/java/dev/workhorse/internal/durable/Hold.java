@@ -14,20 +14,26 @@ import org.jspecify.annotations.Nullable;
  */
 record Hold(String reason, String step, @Nullable String unreachedWait, String message) {
 
-	static Hold atNewStep(String step, String wait) {
-		return new Hold("new-step", step, wait,
-				("The job is held: it woke from the wait '%s', but its handler takes the new step '%s' before that wait. "
-						+ "Deploy the code that the job began with, or guard the change with if (job.changed(\"...\")). "
-						+ "If the wait does not depend on the steps before it, call job.stepsInAnyOrder() first")
-					.formatted(wait, step));
+	static Hold atNewStep(String step, String wait, boolean ofEarlierRelease) {
+		String cause = "The job is held: it woke from the wait '%s', but its handler takes the new step '%s' before that wait. "
+			.formatted(wait, step);
+		String cures = "Deploy the code that the job began with, or guard the change with if (job.changed(\"...\")). "
+				+ "If the wait does not depend on the steps before it, call job.stepsInAnyOrder() first";
+		if (!ofEarlierRelease) {
+			return new Hold("new-step", step, wait, cause + cures);
+		}
+		return new Hold("new-step-after-upgrade", step, wait, cause
+				+ "If the handler has caught a failure of that step, the earlier release of Workhorse did not store it; "
+				+ "see \"Finish jobs that have caught a failure\" in the manual's page Upgrade. Otherwise: " + cures);
 	}
 
 	static Hold atOtherQuestion(String step) {
 		return new Hold("other-question", step, null,
 				("The job is held: the step '%s' has asked another question than its handler asks now. Deploy the code "
-						+ "that asked it. To ask anew, give the question another name, and call job.stepsInAnyOrder() "
-						+ "first. Build a question only from stored steps and the payload. If a request can replace "
-						+ "the payload, put what it changes into the name")
+						+ "that asked it, or ask the new one only if job.changed(\"...\"). If the question has a time or "
+						+ "another value that changes, put that into a checkpoint, give the question another name, and call "
+						+ "job.stepsInAnyOrder() first; it is then asked anew, even if it was answered. If a request can "
+						+ "replace the payload, put what it changes into the name")
 					.formatted(step));
 	}
 

@@ -2,6 +2,7 @@ package dev.workhorse.internal.durable;
 
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
@@ -11,6 +12,7 @@ import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.RollbackWatch;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
@@ -73,7 +75,7 @@ final class Replay {
 		}
 	}
 
-	void refuseIfAnswered(String name) {
+	private void refuseIfAnswered(String name) {
 		if (this.answered.contains(name)) {
 			throw this.halts.halt(new StepMismatchException(("Job %s reached the step '%s' twice, and would get its "
 					+ "first answer again. In a loop, add the round to the name, for a signal too. Otherwise, keep the "
@@ -94,15 +96,12 @@ final class Replay {
 	 * again may reach its steps again.
 	 */
 	void onAnswered(Step step) {
-		onAnswered(step.name());
-		if (step.kind().isWait()) {
-			this.lastPassedWait = step.name();
-		}
-	}
-
-	void onAnswered(String name) {
+		String name = step.name();
 		this.answered.add(name);
 		this.rollbacks.afterRollback(() -> this.answered.remove(name));
+		if (step.kind().isWait()) {
+			this.lastPassedWait = name;
+		}
 	}
 
 	void onChildrenAwaited(Collection<String> names) {
@@ -122,9 +121,10 @@ final class Replay {
 			return;
 		}
 		if (this.storedSteps.hasWaitOtherThan(this.reachedWaits)) {
-			for (String wait : queryNames(FIND_UNRESUMED_WAIT)) {
-				if (!this.reachedWaits.contains(wait)) {
-					throw this.halts.hold(Hold.atNewStep(name, wait));
+			for (Hold hold : query(FIND_UNRESUMED_WAIT, (row, index) -> Hold.atNewStep(name, row.getString("name"),
+					row.getBoolean("of_earlier_release")))) {
+				if (!this.reachedWaits.contains(hold.unreachedWait())) {
+					throw this.halts.hold(hold);
 				}
 			}
 		}
@@ -141,13 +141,13 @@ final class Replay {
 		// Children have no position.
 		Collection<String> children = this.storedSteps.childNames();
 		return !children.isEmpty() && !(this.answered.containsAll(children)
-				&& this.reachedWaits.containsAll(queryNames(FIND_AWAITED_CHILDREN)));
+				&& this.reachedWaits.containsAll(query(FIND_AWAITED_CHILDREN, (row, index) -> row.getString("name"))));
 	}
 
-	private Collection<String> queryNames(SqlStatement statement) {
+	private <T> List<T> query(SqlStatement statement, RowMapper<T> mapper) {
 		return this.durable.transaction()
 			.onConfirmedPrimary()
-			.query(statement, new MapSqlParameterSource("job_id", this.jobId), (row, index) -> row.getString("name"));
+			.query(statement, new MapSqlParameterSource("job_id", this.jobId), mapper);
 	}
 
 	/**

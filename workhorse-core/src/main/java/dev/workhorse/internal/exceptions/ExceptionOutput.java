@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -39,6 +40,10 @@ final class ExceptionOutput extends ObjectOutputStream {
 
 	private final Set<Object> requestHeaders = Collections.newSetFromMap(new IdentityHashMap<>());
 
+	private final List<Throwable> exceptions = new ArrayList<>();
+
+	private boolean skipsCauses;
+
 	private int violations;
 
 	ExceptionOutput(OutputStream bytes, PayloadCodec codec) throws IOException {
@@ -51,13 +56,28 @@ final class ExceptionOutput extends ObjectOutputStream {
 		return this.omitted;
 	}
 
+	/**
+	 * The exceptions that have been written.
+	 */
+	List<Throwable> exceptions() {
+		return this.exceptions;
+	}
+
+	/**
+	 * Write only an exception's own members, to see what they lose.
+	 */
+	void writeWithoutCauses(Throwable exception) throws IOException {
+		this.skipsCauses = true;
+		writeObject(exception);
+	}
+
 	@Override
 	protected @Nullable Object replaceObject(Object value) {
 		if (value instanceof StackTraceElement[]) {
 			return new StackTraceElement[0];
 		}
 		if (value instanceof Throwable exception) {
-			return replaceException(exception);
+			return (this.skipsCauses && !this.exceptions.isEmpty()) ? null : replaceException(exception);
 		}
 		if (this.requestHeaders.contains(value)) {
 			this.omitted.add("request headers");
@@ -87,6 +107,11 @@ final class ExceptionOutput extends ObjectOutputStream {
 		if (exception.getClass().getName().equals(REACTOR_TRACE)) {
 			return new Exception(exception.getMessage());
 		}
+		if (exception.getClass() == NullPointerException.class && exception.getCause() == null) {
+			// The JVM computes its message from the stack, which is not stored.
+			return new NullPointerException(exception.getMessage());
+		}
+		this.exceptions.add(exception);
 		this.plainData.addFieldsOf(exception.getClass());
 		Object headers = SpringWeb.requestHeaders(exception);
 		if (headers != null) {

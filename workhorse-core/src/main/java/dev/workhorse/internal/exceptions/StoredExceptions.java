@@ -2,6 +2,7 @@ package dev.workhorse.internal.exceptions;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
@@ -30,6 +31,13 @@ public final class StoredExceptions {
 
 	private static final int MAX_MESSAGE_LENGTH = 2_000;
 
+	/**
+	 * The packages whose exceptions may lose members, such as a request or an entity. The
+	 * manual lists what they lose.
+	 */
+	private static final List<String> KNOWN_LIBRARIES = List.of("com.fasterxml.jackson.", "feign.",
+			"jakarta.persistence.", "jakarta.validation.", "org.hibernate.", "org.springframework.", "tools.jackson.");
+
 	private final PayloadCodec codec;
 
 	public StoredExceptions(PayloadCodec codec) {
@@ -46,6 +54,9 @@ public final class StoredExceptions {
 		try (ExceptionOutput out = new ExceptionOutput(bytes, this.codec)) {
 			out.writeObject(exception);
 			out.flush();
+			for (Throwable each : out.exceptions()) {
+requireAllMembers(each);
+}
 			Set<String> omitted = new TreeSet<>(out.omitted());
 			findChangedMessages(exception, readCopy(bytes.toByteArray()), omitted);
 			omitted.forEach((name) -> json.withArrayProperty("without").add(name));
@@ -57,6 +68,20 @@ public final class StoredExceptions {
 		return json.put("java", Base64.getEncoder().encodeToString(bytes.toByteArray())).toString();
 	}
 
+	// A handler that reads a missing member would take another path than in its first run.
+	private void requireAllMembers(Throwable exception) throws IOException {
+		String name = exception.getClass().getName();
+		if (KNOWN_LIBRARIES.stream().anyMatch(name::startsWith)) {
+			return;
+		}
+		try (ExceptionOutput out = new ExceptionOutput(OutputStream.nullOutputStream(), this.codec)) {
+			out.writeWithoutCauses(exception);
+			if (!out.omitted().isEmpty()) {
+				throw new IOException("A copy of %s would lack its %s".formatted(name, String.join(", ", out.omitted())));
+			}
+		}
+	}
+
 	/**
 	 * Make a copy of a stored exception, with the stack trace of this thread.
 	 * @param onOmitted is told which members the copy lacks
@@ -66,7 +91,7 @@ public final class StoredExceptions {
 		JsonNode stored = JsonText.read(json);
 		Exception copy = readCopy(Base64.getDecoder().decode(stored.path("java").asText()));
 		stored.path("without").forEach((name) -> onOmitted.accept(name.asText()));
-		copy.fillInStackTrace();
+		copy.setStackTrace(Thread.currentThread().getStackTrace());
 		return copy;
 	}
 

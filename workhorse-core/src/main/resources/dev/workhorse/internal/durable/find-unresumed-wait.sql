@@ -5,9 +5,10 @@
 -- operator's retry or a replaced payload. Under a test's clock, which stands still, only minAttempts shows that the
 -- request came after the job had begun. A wait that the new payload has reached again keeps its start, but gets the
 -- fence of that claim, which is the claim's time in microseconds.
+-- An earlier release left after_rollback null, and stored no failures of steps.
 -- Locks: none.
 -- Indexes: job_wait_pk, job_pk, checkpoint_pk, job_event_pk.
-select latest.name
+select latest.name, latest.after_rollback is null as of_earlier_release
 from (
   select name, kind, seq, fence, since, ended_at, after_rollback
   from workhorse.job_wait

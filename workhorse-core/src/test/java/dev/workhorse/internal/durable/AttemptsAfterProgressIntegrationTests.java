@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.RetryPolicy;
+import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
@@ -109,6 +110,22 @@ class AttemptsAfterProgressIntegrationTests {
 			this.job.effectThatFails(context, "card", 1);
 		});
 		this.job.run();
+		assertThat(this.job.state()).isEqualTo(JobState.FAILED);
+	}
+
+	@Test
+	void payloadThatGetsAnExtraAttemptIsNotTriedTwiceEither() {
+		InvokeOptions key = InvokeOptions.dedupeKey("product");
+		this.job.define((handler) -> handler.maxAttempts(1));
+		this.job.use(database.conductor().invoke(this.job.type, "first", key));
+		// Its node has died in the first attempt.
+		database.jdbc().update("update workhorse.job_run set attempt = 1, fence = 1 where job_id = ?", this.job.id());
+		database.conductor().invoke(this.job.type, "second", key);
+		this.job.deploy((context) -> {
+			this.job.effect(context, "reserve");
+			this.job.effectThatFails(context, "card", 1);
+		});
+		assertThat(this.job.run()).hasMessage("card 1");
 		assertThat(this.job.state()).isEqualTo(JobState.FAILED);
 	}
 

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.transaction.UnexpectedRollbackException;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchException;
 import static org.assertj.core.api.Assertions.catchRuntimeException;
@@ -206,6 +208,36 @@ class CaughtFailuresIntegrationTests {
 		});
 		assertThat(this.job.run()).isNull();
 		assertThat(failures()).containsExactly("card");
+	}
+
+	@Test
+	void failureThatLeavesATransactionalMethodStopsTheHandlerBeforeItsFallback() {
+		this.job.define(HandlerDefinition::inTransaction);
+		this.job.deploy((context) -> {
+			try {
+				database.transaction().executeWithoutResult((status) -> this.job.effectThatFails(context, "card", 1));
+			}
+			catch (Refused ex) {
+				this.job.effect(context, "invoice");
+			}
+		});
+		assertThat(this.job.run()).hasMessageContainingAll("'card'", "noRollbackFor");
+		assertThat(this.job.run()).isNull();
+		assertThat(this.job.calls).containsExactly("card", "card");
+	}
+
+	@Test
+	void transactionalMethodInsideTheWorkCostsOneAttempt() {
+		this.job.define(HandlerDefinition::inTransaction);
+		this.job.deploy((context) -> {
+			SteppedJob.tolerate(() -> context.checkpoint("book", Boolean.class,
+					() -> database.transaction().execute((status) -> {
+						throw new Refused("taken");
+					})));
+			this.job.effect(context, "apologize");
+		});
+		assertThat(this.job.run()).isInstanceOf(UnexpectedRollbackException.class);
+		assertThat(this.job.run()).isNull();
 	}
 
 	@Test

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.InvalidRequestException;
@@ -268,11 +267,48 @@ class ChangedHandlersIntegrationTests {
 		assertThat(this.job.calls).containsExactly("old 1", "old 2", "new 3");
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void changeGivesAJobOneAnswerAndMayShareItsNameWithAStep(boolean oldJob) {
+		for (int run = 1; run <= 3; run++) {
+			boolean newVersion = run > 1 || !oldJob;
+			this.job.deploy((context) -> {
+				for (int round = 1; round <= 2; round++) {
+					if (newVersion && context.changed("check 1")) {
+						this.job.effect(context, "check " + round);
+					}
+					context.sleep("wait " + round, DAY);
+				}
+			});
+			assertThat(this.job.run()).isNull();
+		}
+		assertThat(this.job.calls).isEqualTo(oldJob ? List.of() : List.of("check 1", "check 2"));
+	}
+
 	@Test
-	void changeUnderOneNameInALoopIsRefusedForAnOldJobToo() {
+	void jobOfAnEarlierReleaseIsToldOfItsCaughtFailure() {
 		waitInFirstVersion();
-		this.job.deploy((context) -> IntStream.range(0, 2).forEach((round) -> context.changed("v2")));
-		assertThat(this.job.run()).hasMessageContaining("'v2' twice");
+		database.jdbc().update("update workhorse.job_wait set after_rollback = null where job_id = ?", this.job.id());
+		this.job.deploy(version("card", "sleep"));
+		assertThat(this.job.run()).hasMessageContaining("Finish jobs that have caught a failure");
+		assertThat(database.jobs().holds(List.of(this.job.id())).toString()).contains("new-step-after-upgrade");
+	}
+
+	@Test
+	void answeredQuestionStaysIfItsChangeIsGuarded() {
+		for (boolean newVersion : List.of(false, true)) {
+			this.job.deploy((context) -> {
+				int amount = (newVersion && context.changed("higher refund")) ? 900 : 5;
+				if (context.ask("refund", new Refund("o-1", amount), Boolean.class, DAY.multipliedBy(9))) {
+					this.job.effect(context, "pay " + amount);
+				}
+			});
+			assertThat(this.job.run()).isNull();
+			Workflows workflows = this.job.node().workflows();
+			workflows.question(this.job.id())
+				.ifPresent((question) -> workflows.answer(question.id(), true, SteppedJob.AUDIT));
+		}
+		assertThat(this.job.calls).containsExactly("pay 5");
 	}
 
 	@Test

@@ -16,14 +16,19 @@ import java.util.TreeMap;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonProperty.Access;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.io.ContentReference;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.internal.exceptions.PlainData.AsJson;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.dao.QueryTimeoutException;
 import org.springframework.util.SerializationUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.catchException;
 
 class StoredExceptionsTests {
 
@@ -51,9 +56,25 @@ class StoredExceptionsTests {
 	}
 
 	@Test
-	void otherMemberIsLeftOutAndNamed() throws IOException {
-		assertThat(((Declined) copy(new Declined(new File("a")))).details).isNull();
-		assertThat(this.omitted).containsExactly("java.io.File");
+	void exceptionThatWouldLoseAMemberIsRefusedEvenAsACause() {
+		Declined declined = new Declined(new File("a"));
+		for (Exception exception : List.of(declined, new QueryTimeoutException("wraps", declined))) {
+			assertThatIOException().isThrownBy(() -> copy(exception)).withMessageContainingAll("Declined", "java.io.File");
+		}
+	}
+
+	@Test
+	void memberOfAKnownLibrarysExceptionIsLeftOutAndNamed() throws IOException {
+		JsonLocation location = new JsonLocation(ContentReference.unknown(), 1, 1, 1);
+		assertThat(copy(new JsonParseException(null, "broken", location))).isInstanceOf(JsonParseException.class);
+		assertThat(this.omitted).contains(JsonLocation.class.getName());
+	}
+
+	@Test
+	void messageThatTheJvmComputesIsKept() throws IOException {
+		Exception original = catchException(() -> new Declined(null).details.toString());
+		assertThat(copy(original)).hasMessage(original.getMessage());
+		assertThat(copy(new NullPointerException()).getMessage()).isNull();
 	}
 
 	@Test

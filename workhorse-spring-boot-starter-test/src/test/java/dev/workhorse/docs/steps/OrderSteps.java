@@ -52,6 +52,35 @@ class OrderSteps {
 		job.effect("ship", String.class, () -> ship(job.jobId(), order));
 	}
 
+	@JobHandler("order.pay-after-upgrade")
+	void payAfterUpgrade(String order, JobContext job) {
+		if (this.runsFirstVersion) {
+			// This is what 0.12.0 has stored after a refusal.
+			job.effect("invoice", String.class, () -> sendInvoice(job.jobId(), order));
+			job.sleep("cooling-off", Duration.ofDays(14));
+		}
+		// tag::upgrade[]
+		boolean hadPassed = !job.changed("failures are stored");
+		if (hadPassed) {
+			job.stepsInAnyOrder();
+		}
+		try {
+			job.effect("card", String.class, () -> {
+				if (hadPassed) {
+					throw new CardRefusedException(); // it has no value, so it had failed
+				}
+				return chargeCard(job.jobId(), order);
+			});
+		}
+		catch (CardRefusedException ex) {
+			job.effect("invoice", String.class, () -> sendInvoice(job.jobId(), order));
+		}
+		// end::upgrade[]
+		job.sleep("cooling-off", Duration.ofDays(14));
+		job.sleep("until picked", Duration.ofHours(1));
+		job.effect("ship", String.class, () -> ship(job.jobId(), order));
+	}
+
 	private String chargeCard(UUID key, String order) {
 		if (this.refusesCard) {
 			this.refusesCard = false;

@@ -39,6 +39,7 @@ class StepExamplesIntegrationTests {
 	@BeforeEach
 	void reset() {
 		this.orders.calls.clear();
+		this.orders.refusesCard = false;
 	}
 
 	// After a crash that loses the refusal, the card is tried again, and accepted.
@@ -48,6 +49,17 @@ class StepExamplesIntegrationTests {
 		this.queue.enqueue("order.pay", "o-1");
 		this.jobs.advance(Duration.ofDays(15));
 		assertThat(this.orders.calls).isIn(List.of("invoice o-1", "ship o-1"), List.of("charge o-1", "ship o-1"));
+	}
+
+	@Test
+	void cardThatWasRefusedBeforeTheUpgradeIsNotCharged() {
+		this.orders.runsFirstVersion = true;
+		this.queue.enqueue("order.pay-after-upgrade", "old");
+		this.jobs.runDue();
+		this.orders.runsFirstVersion = false;
+		this.queue.enqueue("order.pay-after-upgrade", "new");
+		this.jobs.advance(Duration.ofDays(15));
+		assertThat(this.orders.calls).containsExactlyInAnyOrder("invoice old", "ship old", "charge new", "ship new");
 	}
 
 	@Test

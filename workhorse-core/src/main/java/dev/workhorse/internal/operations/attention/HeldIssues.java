@@ -54,6 +54,9 @@ public final class HeldIssues {
 			case "new-step" -> NextStep.HELD_AT_NEW_STEP.advice()
 				.because("The step '%s' is new, and comes before the wait '%s' that was already reached."
 					.formatted(held.step(), held.unreachedWait()));
+			case "new-step-after-upgrade" -> NextStep.HELD_AFTER_UPGRADE.advice()
+				.because("The step '%s' is not stored, and comes before the wait '%s' that an earlier release reached."
+					.formatted(held.step(), held.unreachedWait()));
 			case "other-question" -> NextStep.HELD_AT_OTHER_QUESTION.advice()
 				.because("The step '%s' has asked another question than the handler asks now.".formatted(held.step()));
 			default -> NextStep.HELD_AT_UNREADABLE_FAILURE.advice()
