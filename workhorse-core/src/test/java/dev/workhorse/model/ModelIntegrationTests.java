@@ -187,6 +187,18 @@ class ModelIntegrationTests {
 		}
 	}
 
+	@Test
+	void lateRetryKeepsAnAnswerThatTheAgentHasNotRead() {
+		List<String> outcomes = new ArrayList<>();
+		Step fail = new Handlers.Handle("j1#2", Handlers.Action.THROW_PERMANENT, true, Options.in("a"));
+		try (Store store = new Store(); World world = new World(store, ONE_QUEUE, outcomes::add)) {
+			List.of(startAgent(1, 4), WORK, finish("j1#1"), new Questions.Answer("j1", 1, 1), new Cluster.Poll(0), WORK,
+					fail, new Drain(), new Cluster.Advance(3), new Retries.RetryOne("j1", 1), new Drain())
+				.forEach(world::run);
+			assertThat(outcomes).containsSubsequence("retried", "answer received");
+		}
+	}
+
 	private static Step startAgent(int number, int content) {
 		return new Requests.Send(
 				List.of(new Request(number, Mode.DEDUPE, Request.Key.K1, Program.AGENT, Options.in("a"), content)));
