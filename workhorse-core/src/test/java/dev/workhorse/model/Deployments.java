@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Deployments {
 
-	private static final String MARK = "audited";
+	private static final String CHANGE = "audited";
+
+	private static final String MARK = "changed: " + CHANGE;
 
 	private static final String AUDIT = "audit";
 
@@ -94,7 +96,7 @@ final class Deployments {
 			}
 			else if (claim.version == Version.GUARDED) {
 				boolean ownsJob = claim.ownsJob();
-				Object answer = Handlers.call(claim, (context) -> context.changed(MARK));
+				Object answer = Handlers.call(claim, (context) -> context.changed(CHANGE));
 				claim.takesNewStep = Boolean.TRUE.equals(answer);
 				if (ownsJob) {
 					check(world, claim, answer);

@@ -249,7 +249,9 @@ public final class FailedSteps {
 		 */
 		private boolean inBrokenTransaction;
 
-		/** Whether the step has thrown in a transaction that no participant had refused. */
+		/**
+		 * Whether the step has thrown in a transaction that no participant had refused.
+		 */
 		private boolean couldStillCommit;
 
 		FailedTry(String step, String row, @Nullable Exception unstored) {

@@ -21,7 +21,8 @@ final class PlainData {
 	private static final Set<String> PACKAGES = Set.of("java.lang", "java.math", "java.time", "java.util",
 			"kotlin.collections.builders", "org.springframework.http", "org.springframework.util");
 
-	private static final Set<String> CLASSES = Set.of("java.net.URI", "java.sql.Date", "java.sql.Time", "java.sql.Timestamp", "org.postgresql.util.ServerErrorMessage");
+	private static final Set<String> CLASSES = Set.of("java.net.URI", "java.sql.Date", "java.sql.Time",
+			"java.sql.Timestamp", "org.postgresql.util.ServerErrorMessage");
 
 	/** The classes that the exceptions so far declare for their fields. */
 	private final Set<Class<?>> declaredClasses = new HashSet<>();

@@ -55,8 +55,8 @@ public final class StoredExceptions {
 			out.writeObject(exception);
 			out.flush();
 			for (Throwable each : out.exceptions()) {
-requireAllMembers(each);
-}
+				requireAllMembers(each);
+			}
 			Set<String> omitted = new TreeSet<>(out.omitted());
 			findChangedMessages(exception, readCopy(bytes.toByteArray()), omitted);
 			omitted.forEach((name) -> json.withArrayProperty("without").add(name));
@@ -68,7 +68,8 @@ requireAllMembers(each);
 		return json.put("java", Base64.getEncoder().encodeToString(bytes.toByteArray())).toString();
 	}
 
-	// A handler that reads a missing member would take another path than in its first run.
+	// A handler that reads a missing member would take another path than in its first
+	// run.
 	private void requireAllMembers(Throwable exception) throws IOException {
 		String name = exception.getClass().getName();
 		if (KNOWN_LIBRARIES.stream().anyMatch(name::startsWith)) {
@@ -77,7 +78,8 @@ requireAllMembers(each);
 		try (ExceptionOutput out = new ExceptionOutput(OutputStream.nullOutputStream(), this.codec)) {
 			out.writeWithoutCauses(exception);
 			if (!out.omitted().isEmpty()) {
-				throw new IOException("A copy of %s would lack its %s".formatted(name, String.join(", ", out.omitted())));
+				throw new IOException(
+						"A copy of %s would lack its %s".formatted(name, String.join(", ", out.omitted())));
 			}
 		}
 	}

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The step at which a job is held, because its handler does not match its stored steps.
  *
- * @param reason {@code new-step}, {@code new-step-after-upgrade}, {@code other-question} or {@code unreadable-failure}
+ * @param reason {@code new-step}, {@code new-step-after-upgrade}, {@code other-question}
+ * or {@code unreadable-failure}
  * @param step the name of the step
  * @param unreachedWait for a new step, the wait that the handler has not reached again
  */

@@ -230,8 +230,8 @@ class CaughtFailuresIntegrationTests {
 	void transactionalMethodInsideTheWorkCostsOneAttempt() {
 		this.job.define(HandlerDefinition::inTransaction);
 		this.job.deploy((context) -> {
-			SteppedJob.tolerate(() -> context.checkpoint("book", Boolean.class,
-					() -> database.transaction().execute((status) -> {
+			SteppedJob.tolerate(
+					() -> context.checkpoint("book", Boolean.class, () -> database.transaction().execute((status) -> {
 						throw new Refused("taken");
 					})));
 			this.job.effect(context, "apologize");

@@ -59,7 +59,8 @@ class StoredExceptionsTests {
 	void exceptionThatWouldLoseAMemberIsRefusedEvenAsACause() {
 		Declined declined = new Declined(new File("a"));
 		for (Exception exception : List.of(declined, new QueryTimeoutException("wraps", declined))) {
-			assertThatIOException().isThrownBy(() -> copy(exception)).withMessageContainingAll("Declined", "java.io.File");
+			assertThatIOException().isThrownBy(() -> copy(exception))
+				.withMessageContainingAll("Declined", "java.io.File");
 		}
 	}
 

@@ -84,7 +84,7 @@ function labelOfMany([{ kind, ending }, ...rest], others) {
     return `${count} runs until a wait`;
   }
   const ended = (ENDINGS[ending] ?? ending).replace('was', 'were').replace('its', 'their');
-  return `${count} ${kind === 'child' ? 'children' : 'attempts'} ${ended}${kind === 'unknown' ? ', starts not recorded' : ''}`;
+  return `${count} ${kind === 'child' || kind === 'step' ? WORDS[kind][1] : 'attempts'} ${ended}${kind === 'unknown' ? ', starts not recorded' : ''}`;
 }
 
 /** @template T @param {T[]} items @param {(item: T) => string} key @returns {T[][]} */
