@@ -16,13 +16,12 @@ import java.util.TreeMap;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonProperty.Access;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.io.ContentReference;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.internal.exceptions.PlainData.AsJson;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.core.convert.ConversionFailedException;
+import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.dao.QueryTimeoutException;
 import org.springframework.util.SerializationUtils;
 
@@ -66,9 +65,10 @@ class StoredExceptionsTests {
 
 	@Test
 	void memberOfAKnownLibrarysExceptionIsLeftOutAndNamed() throws IOException {
-		JsonLocation location = new JsonLocation(ContentReference.unknown(), 1, 1, 1);
-		assertThat(copy(new JsonParseException(null, "broken", location))).isInstanceOf(JsonParseException.class);
-		assertThat(this.omitted).contains(JsonLocation.class.getName());
+		Exception original = new ConversionFailedException(null, TypeDescriptor.valueOf(int.class), new File("a"),
+				null);
+		assertThat(((ConversionFailedException) copy(original)).getValue()).isNull();
+		assertThat(this.omitted).contains("java.io.File");
 	}
 
 	@Test
