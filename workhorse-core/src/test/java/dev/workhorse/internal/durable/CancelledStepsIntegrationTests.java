@@ -22,7 +22,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.tuple;
 
 /**
@@ -86,7 +85,7 @@ class CancelledStepsIntegrationTests {
 				cancel(context);
 				throw new IllegalStateException("cancelled: " + context.isCancelled());
 			}));
-			catchThrowable(() -> this.job.effect(context, "row 2"));
+			SteppedJob.catchEverything(() -> this.job.effect(context, "row 2"));
 		});
 		this.job.run();
 		assertThat(this.job.state()).isEqualTo(JobState.CANCELLED);
@@ -104,7 +103,7 @@ class CancelledStepsIntegrationTests {
 				Runnable mail = () -> item.context()
 					.effect("mail", Boolean.class, () -> this.job.calls.add(item.payload()));
 				if (catchesEverything) {
-					catchThrowable(mail::run);
+					SteppedJob.catchEverything(mail);
 				}
 				else {
 					mail.run();

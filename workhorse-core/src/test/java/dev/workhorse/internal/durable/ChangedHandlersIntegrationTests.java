@@ -23,7 +23,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * A job that wakes from a wait takes no new step before it has reached that wait again.
@@ -95,10 +94,11 @@ class ChangedHandlersIntegrationTests {
 	@Test
 	void heldHandlerThatCatchesEverythingCommitsNothing() {
 		waitInFirstVersion();
-		this.job.deploy((context) -> catchThrowable(() -> database.transaction().executeWithoutResult((status) -> {
-			database.queue().enqueue(this.job.type + ".mail", "x");
-			catchThrowable(() -> this.job.effect(context, "suggest"));
-		})));
+		this.job.deploy(
+				(context) -> SteppedJob.catchEverything(() -> database.transaction().executeWithoutResult((status) -> {
+					database.queue().enqueue(this.job.type + ".mail", "x");
+					SteppedJob.catchEverything(() -> this.job.effect(context, "suggest"));
+				})));
 		assertHeld(this.job.run(), "suggest");
 		assertThat(database.count("job where type = '" + this.job.type + ".mail'")).isZero();
 	}
@@ -184,7 +184,7 @@ class ChangedHandlersIntegrationTests {
 			.steps(this.job.id())
 			.stream()
 			.filter((step) -> step.jobId() != null)
-			.forEach((step) -> this.job.node().run(step.jobId()).orElseThrow());
+			.forEach((step) -> assertThat(this.job.node().run(step.jobId())).isPresent());
 	}
 
 	@ParameterizedTest

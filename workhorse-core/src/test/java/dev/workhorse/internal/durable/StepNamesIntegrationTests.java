@@ -24,7 +24,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * A step is known by its name alone, whichever version of the handler took it.
@@ -129,9 +128,10 @@ class StepNamesIntegrationTests {
 	void loopOverCustomersUnderOneNameIsStoppedEvenIfItCatchesEverything() {
 		JobRun run = run(enqueue(), (payload, context) -> {
 			for (String customer : List.of("ada", "bob", "cy")) {
-				catchThrowable(() -> context.effect("mail", Boolean.class, () -> this.effects.add(customer)));
+				SteppedJob
+					.catchEverything(() -> context.effect("mail", Boolean.class, () -> this.effects.add(customer)));
 			}
-			catchThrowable(() -> take("report", context));
+			SteppedJob.catchEverything(() -> take("report", context));
 			return null;
 		});
 		assertThat(run.error()).isInstanceOf(StepMismatchException.class).hasMessageContaining("'mail' twice");

@@ -120,6 +120,15 @@ final class SteppedJob implements AutoCloseable {
 		}
 	}
 
+	static void catchEverything(Runnable step) {
+		try {
+			step.run();
+		}
+		catch (Throwable ex) {
+			// the handler goes on, although it must not
+		}
+	}
+
 	void retry() {
 		this.database.jobs().retry(id(), UUID.randomUUID().toString(), AUDIT);
 	}
