@@ -82,7 +82,7 @@ record AwaitedChild(Child child, boolean live, @Nullable String result, long res
 			.map(ChildFailedException::new)
 			.toList();
 		if (!failures.isEmpty()) {
-			failures.forEach(steps.failedChildren()::onThrown);
+			failures.forEach(steps.rules().failedChildren()::onThrown);
 			failures.stream().skip(1).forEach(failures.get(0)::addSuppressed);
 			List<String> names = failures.stream().map((failure) -> failure.child().name()).toList();
 			throw steps.failedWaits().add(StepKind.CHILD, names, failures.get(0));

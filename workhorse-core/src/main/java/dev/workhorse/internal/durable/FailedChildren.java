@@ -47,7 +47,7 @@ final class FailedChildren {
 		if (stored == null) {
 			return awaited;
 		}
-		this.steps.replay().pass(stored);
+		this.steps.rules().replay().pass(stored);
 		if (FAILED.equals(child.end()) && !awaited.late()) {
 			return awaited;
 		}
@@ -72,7 +72,7 @@ final class FailedChildren {
 		String row = nextRow(child);
 		this.failedWaitsByChild.merge(child.name(), 1, Integer::sum);
 		if (this.steps.storedSteps().contains(row)) {
-			this.steps.failedSteps().remember(exception, row);
+			this.steps.rules().failedSteps().remember(exception, row);
 		}
 		else {
 			this.unstored.add(new Unstored(row, exception));
@@ -89,7 +89,7 @@ final class FailedChildren {
 				.put("type", ChildFailedException.class.getName())
 				.put("errorType", child.errorType())
 				.toString();
-			this.steps.failedSteps().store(child.name(), failure.row(), json, failure.exception());
+			this.steps.rules().failedSteps().store(child.name(), failure.row(), json, failure.exception());
 		}
 		this.unstored.clear();
 	}

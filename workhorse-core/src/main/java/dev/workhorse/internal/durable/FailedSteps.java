@@ -72,8 +72,8 @@ public final class FailedSteps {
 		if (stored == null) {
 			return null;
 		}
-		this.steps.moveOn();
-		this.steps.replay().pass(stored);
+		this.steps.rules().moveOn();
+		this.steps.rules().replay().pass(stored);
 		Exception copy = read(step, stored);
 		remember(copy, row);
 		onThrown(new FailedTry(step, row, null));
@@ -95,7 +95,7 @@ public final class FailedSteps {
 					.formatted(step, missing)));
 		}
 		catch (IOException ex) {
-			throw this.steps.halts().hold(Hold.atUnreadableFailure(step, ex));
+			throw this.steps.rules().halts().hold(Hold.atUnreadableFailure(step, ex));
 		}
 	}
 
@@ -172,7 +172,7 @@ public final class FailedSteps {
 
 	private Halt refuse(FailedTry failed, String reason) {
 		String message = "The handler cannot go on after the step '%s', because %s".formatted(failed.step, reason);
-		return this.steps.halts().halt(new IllegalStateException(PrintableText.of(message), failed.unstored));
+		return this.steps.rules().halts().halt(new IllegalStateException(PrintableText.of(message), failed.unstored));
 	}
 
 	/**

@@ -53,7 +53,7 @@ final class QuestionSteps {
 		this.steps.checkMaySuspend();
 		Duration delay = WaitTime.checkDelay("timeout", timeout);
 		this.steps.beginStep(name);
-		Step known = this.steps.findOrBeginNew(name, StepKind.QUESTION);
+		Step known = this.steps.rules().findOrBeginNew(name, StepKind.QUESTION);
 		this.steps.warnOfWritesBeforeWait(name, known != null);
 		if (known == null) {
 			AskedQuestion asked = new AskedQuestion(UUID.randomUUID(), this.durable.questions().write(question));
@@ -62,7 +62,7 @@ final class QuestionSteps {
 		}
 		AskedQuestion asked = findQuestion(known);
 		if (!this.durable.questions().isSame(question, asked.json())) {
-			throw this.steps.halts().hold(Hold.atOtherQuestion(name));
+			throw this.steps.rules().halts().hold(Hold.atOtherQuestion(name));
 		}
 		return this.events.readEvent((known.ended()) ? known : awaitAnswer(known, answerTo(asked, type), type), type);
 	}

@@ -100,7 +100,7 @@ public record WaitRequest(StepKind kind, List<WaitStep> steps, WaitTime time, @N
 	}
 
 	/**
-	 * What a step asks.
+	 * The question of a step.
 	 *
 	 * @param id identifies this asking
 	 * @param json the content

@@ -16,9 +16,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * What the exceptions of {@code RestClient} and {@code WebClient} need beyond their
- * fields. The core does not depend on Spring's web modules, so it calls their public
- * methods by name.
+ * Completes the copies of the exceptions of {@code RestClient} and {@code WebClient}. The
+ * core does not depend on Spring's web modules, so it calls their public methods by name.
  */
 final class SpringWeb {
 
