@@ -2,7 +2,7 @@
 -- group first. Scans at most :max_scanned jobs (see retrying-runs.part.sql). Also returns each group's failures per
 -- minute, counted from the latest 25 failures of each job. Leaves out held jobs, unless :with_held.
 -- Locks: none.
--- Indexes: job_run_setback_idx, job_event_pk.
+-- Indexes: job_run_setback_idx, job_event_pk, job_event_held_idx.
 with moment as materialized (
   select workhorse.clock() as at
 ),

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.util.Assert;
+
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.tuple;
 
 /**
@@ -93,6 +96,29 @@ class HeldIssuesIntegrationTests extends AbstractFleetTests {
 			if (cure.equals("changed") && job.changed("fraud")) {
 				checkFraud(job);
 			}
+			return ORIGINAL.handle(value, job);
+		});
+		assertThat(succeeded("ship")).isOne();
+		assertThat(kinds()).isEmpty();
+	}
+
+	@Test
+	void failureThatAnEarlierReleaseDidNotStoreIsThrownAgainWithoutItsWork() {
+		// That release has left no trace of the step, and no value in after_rollback.
+		UUID held = start(EnqueueOptions.defaults());
+		database.jdbc().update("update workhorse.job_wait set after_rollback = null where job_id = ?", held);
+		deploy(CHANGED);
+		assertThat(this.fleet.issues().get(0).nextStep()).contains("'check-fraud' is not stored")
+			.endsWith(NextStep.HELD_AFTER_UPGRADE.text());
+		deploy((value, job) -> {
+			boolean hadPassed = !job.changed("failures are stored");
+			if (hadPassed) {
+				job.stepsInAnyOrder();
+			}
+			assertThatIllegalStateException().isThrownBy(() -> job.checkpoint("check-fraud", String.class, () -> {
+				Assert.state(!hadPassed, "It had failed");
+				return "checked again";
+			}));
 			return ORIGINAL.handle(value, job);
 		});
 		assertThat(succeeded("ship")).isOne();
