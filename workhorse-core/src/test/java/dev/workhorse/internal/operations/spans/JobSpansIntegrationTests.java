@@ -221,7 +221,7 @@ class JobSpansIntegrationTests extends AbstractStoreTests {
 	void attemptsOfAnOldNodeHaveOnlyTheirEnds() {
 		UUID job = run("slow", TWICE.maxAttempts(3));
 		advanceAndRun(HOUR);
-		database.jdbc().update("update workhorse.job_event set details = details - 'startedAt' - 'dueAt'");
+		database.jdbc().update("update workhorse.job_event set details = details - 'startedAt' - 'dueAt' - 'fence'");
 		database.clock().advance(MINUTE);
 		assertThat(spans(job)).isEqualTo("unknown 1 failed 2s, unknown 2 failed 1h2s, backoff 1m…");
 		advanceAndRun(HOUR);
