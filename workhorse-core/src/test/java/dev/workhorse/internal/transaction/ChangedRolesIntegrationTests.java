@@ -144,7 +144,7 @@ class ChangedRolesIntegrationTests {
 		start(connect(poolerOfPromoted.jdbcUrl()), handler((job) -> inTransaction(false, () -> {
 			this.node.recurringJobs().put(this.type, "unhandled", 1, Recurrence.cron("@yearly"));
 			this.node.recurringJobs().pause(this.type, new Audit("test", "promotion"));
-			readThrice(job);
+			readThrice(job, "letter");
 			return this.node.recurringJobs().resume(this.type);
 		})));
 		assertThat(runJob().result()).isEqualTo("true");
@@ -241,16 +241,16 @@ class ChangedRolesIntegrationTests {
 
 	@Test
 	void readOnlyHandlerAsksOnceInEachTransaction() {
-		start(connect(url(primary)), handler((job) -> List.of(inTransaction(true, () -> readThrice(job)),
-				inTransaction(true, () -> readThrice(job)))));
+		start(connect(url(primary)), handler((job) -> List.of(inTransaction(true, () -> readThrice(job, "first")),
+				inTransaction(true, () -> readThrice(job, "second")))));
 		runJob();
 		assertThat(this.roleQueries).hasValue(2);
 	}
 
 	@Test
 	void otherHandlersAndReadOnlyCallersDoNotAsk() {
-		start(connect(url(primary)),
-				handler((job) -> List.of(readThrice(job), inTransaction(false, () -> readThrice(job)))));
+		start(connect(url(primary)), handler(
+				(job) -> List.of(readThrice(job, "first"), inTransaction(false, () -> readThrice(job, "second")))));
 		runJob();
 		assertThat(inTransaction(true, () -> this.node.recurringJobs().resume("none"))).isFalse();
 		assertThat(this.roleQueries).hasValue(0);
@@ -300,8 +300,8 @@ class ChangedRolesIntegrationTests {
 		return true;
 	}
 
-	private Object readThrice(JobContext job) {
-		job.effect("letter", Integer.class, this.letters::incrementAndGet);
+	private Object readThrice(JobContext job, String step) {
+		job.effect(step, Integer.class, this.letters::incrementAndGet);
 		return List.of(this.node.jobs().find(job.jobId()).isPresent(), this.node.jobs().find(job.jobId()).isPresent());
 	}
 
