@@ -15,7 +15,6 @@ import java.util.function.Function;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.failures.CatchingHandlers.Call;
-import dev.workhorse.operations.JobLog;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
@@ -352,10 +351,10 @@ class LibraryFailuresIntegrationTests {
 		assertThat(call.runs).hasValue(1);
 		assertThat(call.caught).hasSizeGreaterThan(1).hasOnlyElementsOfType(type);
 		assertThat(storedFailure(job)).contains(call.caught.get(0).getClass().getName()).doesNotContain(TOKEN);
-		JobLog log = context.getBean(Jobs.class).diagnose(job).orElseThrow().log();
+		List<String> log = context.getBean(Jobs.class).diagnose(job).orElseThrow().log().lines();
+		assertThat(log.get(0)).contains("throws its stored failure without running its work");
 		Caught<E> caught = new Caught<>(type.cast(call.caught.get(0)),
-				type.cast(call.caught.get(call.caught.size() - 1)),
-				(log != null) ? String.join("\n", log.lines()) : "");
+				type.cast(call.caught.get(call.caught.size() - 1)), String.join("\n", log.subList(1, log.size())));
 		assertThat(caught.copy).isNotSameAs(caught.original);
 		// A logger prints the suppressed exceptions, too.
 		assertThat(caught.copy).hasStackTraceContaining("catchAndWait");
