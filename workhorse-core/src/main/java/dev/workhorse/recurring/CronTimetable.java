@@ -10,7 +10,6 @@ import java.util.Collections;
 import java.util.regex.Pattern;
 
 import dev.workhorse.InvalidRequestException;
-import dev.workhorse.internal.api.Bounds;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.scheduling.support.CronExpression;
@@ -45,10 +44,6 @@ final class CronTimetable implements Timetable {
 	}
 
 	static CronTimetable parse(String expression) {
-		if (Bounds.required("cron", expression).length() > Bounds.MAX_CRON_LENGTH) {
-			throw new InvalidRequestException("cron", "at most %,d characters".formatted(Bounds.MAX_CRON_LENGTH),
-					"%,d characters".formatted(expression.length()));
-		}
 		CronExpression cron;
 		try {
 			cron = CronExpression.parse(expression);

@@ -10,6 +10,7 @@ import java.util.Optional;
 
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.JobOptions;
+import dev.workhorse.internal.api.AcceptedCron;
 import dev.workhorse.internal.api.Bounds;
 import dev.workhorse.internal.api.GivenOptions;
 import dev.workhorse.internal.api.JobField;
@@ -20,6 +21,10 @@ import org.jspecify.annotations.Nullable;
  * {@link Recurring}. Immutable: every method returns a copy.
  */
 public final class Recurrence extends JobOptions<Recurrence> {
+
+	static {
+		AcceptedCron.register((expression) -> of(CronTimetable.parse(expression)));
+	}
 
 	private final Timetable timetable;
 
@@ -59,6 +64,10 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	 * over 10,000 characters
 	 */
 	public static Recurrence cron(String expression) {
+		if (Bounds.required("cron", expression).length() > Bounds.MAX_CRON_LENGTH) {
+			throw new InvalidRequestException("cron", "at most %,d characters".formatted(Bounds.MAX_CRON_LENGTH),
+					"%,d characters".formatted(expression.length()));
+		}
 		return of(CronTimetable.parse(expression));
 	}
 

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.InvalidRequestException;
@@ -77,11 +79,17 @@ class RecurringJobsIntegrationTests {
 		assertThat(Recurrence.cron("0 0 0 " + "L,".repeat(4_990) + "L * *").next(NOON))
 			.isEqualTo("2026-12-31T00:00:00Z");
 		this.recurringJobs.put("long", "work", null, HOURLY);
-		database.jdbc()
-			.update("update workhorse.recurring_job set cron = repeat('0,', 10000) || '0 0 * * * *' where name = 'long'");
+		// Each of these distinct steps matches only the second 0.
+		String stored = IntStream.range(60, 2_060)
+			.mapToObj((step) -> "0/" + step)
+			.collect(Collectors.joining(",", "", " 0 * 1-31 * MON-SUN"));
+		assertThat(stored).hasSizeGreaterThan(10_000);
+		database.jdbc().update("update workhorse.recurring_job set cron = ? where name = 'long'", stored);
 		clock.advance(Duration.ofHours(1));
 		this.dispatchers.run();
 		assertThat(find("long").nextTimes()).startsWith(NOON.plus(Duration.ofHours(2)));
+		this.recurringJobs.put("long", "work", null, find("long").recurrence().zone("Europe/Berlin"));
+		assertThat(find("long").recurrence().cron()).isEqualTo(stored);
 		assertThat(this.recurringJobs.remove("long")).isTrue();
 	}
 

@@ -63,7 +63,7 @@ public final class Bounds {
 	/** Maximum number of entries on one page of results. */
 	public static final int MAX_PAGE = 1_000;
 
-	/** The max number of characters in a cron expression. */
+	/** The max number of characters in a new cron expression. */
 	public static final int MAX_CRON_LENGTH = 10_000;
 
 	/** Longest time to live (ttl) of a key, debounce or throttle window, or timeout. */

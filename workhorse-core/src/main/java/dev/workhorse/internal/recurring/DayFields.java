@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import dev.workhorse.internal.api.AcceptedCron;
 import dev.workhorse.recurring.Recurrence;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +69,7 @@ final class DayFields {
 	 */
 	boolean skipsSomeMonths() {
 		Recurrence ofMonth = dayOfMonthRecurrence();
-		Recurrence ofWeek = Recurrence.cron("0 0 0 * * " + this.cronFields.get(DAY_OF_WEEK_INDEX));
+		Recurrence ofWeek = AcceptedCron.parse("0 0 0 * * " + this.cronFields.get(DAY_OF_WEEK_INDEX));
 		return matchingDays(ofMonth, SAMPLE_MONTHS.get(0)).cardinality() < MAX_DAYS_IN_MONTH && SAMPLE_MONTHS.stream()
 			.anyMatch((month) -> !matchingDays(ofMonth, month).intersects(matchingDays(ofWeek, month)));
 	}
@@ -78,7 +79,7 @@ final class DayFields {
 	 * together run when either field matches.
 	 */
 	String describeSkippedMonths(Instant now) {
-		Recurrence endless = Recurrence.cron(Objects.requireNonNull(this.recurrence.cron())).zone(zone());
+		Recurrence endless = AcceptedCron.parse(Objects.requireNonNull(this.recurrence.cron())).zone(zone());
 		List<LocalDate> next = Stream.iterate(endless.next(now), (time) -> endless.next(endOfDay(time)))
 			.limit(3)
 			.map(this::date)
@@ -134,7 +135,7 @@ final class DayFields {
 	}
 
 	private Recurrence dayOfMonthRecurrence() {
-		return Recurrence.cron("0 0 0 " + this.cronFields.get(DAY_OF_MONTH_INDEX) + " * *");
+		return AcceptedCron.parse("0 0 0 " + this.cronFields.get(DAY_OF_MONTH_INDEX) + " * *");
 	}
 
 	private static BitSet matchingDays(Recurrence atMidnight, YearMonth month) {
