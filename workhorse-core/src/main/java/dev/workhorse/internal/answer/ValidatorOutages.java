@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import dev.workhorse.handler.RetryLaterException;
 
 /**
- * Recognizes when a validator fails because a database or service that it calls is
+ * Recognizes when a validator or deserializer fails because something that it needs is
  * unavailable. The signal must then be kept, because it may pass at the next attempt.
  */
 final class ValidatorOutages {

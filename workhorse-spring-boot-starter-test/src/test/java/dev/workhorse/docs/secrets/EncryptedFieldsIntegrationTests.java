@@ -232,16 +232,18 @@ class EncryptedFieldsIntegrationTests {
 	}
 
 	@Test
-	void nodeWithoutTheKeyOfAnAnswerOpensItsQuestionAgain() throws GeneralSecurityException {
+	void nodeWithoutTheKeyOfAnAnswerKeepsIt() throws GeneralSecurityException {
 		UUID id = this.queue.enqueue("account.close", Map.of());
 		this.tester.runDue();
 		deploy(keysets.withNewPrimary());
 		answer(this.workflows.question(id).orElseThrow());
 		deploy(keysets.original());
 		this.tester.runDue();
+		assertThat(this.workflows.question(id)).isEmpty();
+		assertThat(job(id)).extracting(JobDetails::state, JobDetails::postponements)
+			.containsExactly(JobState.SCHEDULED, 1L);
 		deploy(keysets.withNewKey());
-		assertThat(answer(this.workflows.question(id).orElseThrow())).isEqualTo(SignalOutcome.ACCEPTED);
-		this.tester.runDue();
+		this.tester.advance(Duration.ofMinutes(1));
 		assertThat(result(id)).isEqualTo("plain code");
 	}
 
