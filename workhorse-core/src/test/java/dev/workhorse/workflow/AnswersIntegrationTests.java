@@ -150,9 +150,9 @@ class AnswersIntegrationTests {
 		UUID question = questionOf(job);
 		database.transaction().executeWithoutResult((status) -> {
 			assertRefused(job, FIVE, Reason.UNKNOWN_QUESTION);
-			assertInvalid(() -> this.workflows.answer(question, Map.of("euros", "many"), ADA), "payload.euros");
-			assertInvalid(() -> this.workflows.answer(question, null, ADA), "payload");
-			assertInvalid(() -> this.workflows.answer(question, Map.of("euros", "x".repeat(65_536)), ADA), "payload");
+			assertInvalid(() -> this.workflows.answer(question, Map.of("euros", "many"), ADA), "answer.euros");
+			assertInvalid(() -> this.workflows.answer(question, null, ADA), "answer");
+			assertInvalid(() -> this.workflows.answer(question, Map.of("euros", "x".repeat(65_536)), ADA), "answer");
 			assertInvalid(() -> this.workflows.answer(question, FIVE, null), "audit");
 			assertInvalid(() -> this.workflows.answer(null, FIVE, ADA), "questionId");
 			assertThat(sent(job)).isEmpty();

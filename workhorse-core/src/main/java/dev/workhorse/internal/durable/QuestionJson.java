@@ -1,10 +1,8 @@
 package dev.workhorse.internal.durable;
 
-import dev.workhorse.internal.json.BoundedJson;
-import dev.workhorse.internal.json.JsonCanonicalizer;
+import dev.workhorse.internal.job.PayloadText;
 import dev.workhorse.internal.json.JsonDifference;
 import dev.workhorse.internal.json.JsonEquivalence;
-import dev.workhorse.internal.json.ReadBack;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadException;
 import org.jspecify.annotations.Nullable;
@@ -18,13 +16,13 @@ final class QuestionJson {
 
 	private final PayloadCodec codec;
 
-	private final ReadBack readBack;
+	private final PayloadText text;
 
 	private final JsonEquivalence equivalence;
 
 	QuestionJson(PayloadCodec codec) {
 		this.codec = codec;
-		this.readBack = new ReadBack(codec);
+		this.text = new PayloadText(codec, "question", MAX_BYTES);
 		this.equivalence = new JsonEquivalence(codec);
 	}
 
@@ -36,14 +34,7 @@ final class QuestionJson {
 	}
 
 	private String write(@Nullable Object question, boolean isRepeat) {
-		String written = BoundedJson.of(this.codec, "question", question, MAX_BYTES);
-		JsonCanonicalizer bounds = new JsonCanonicalizer("question", MAX_BYTES);
-		bounds.check(written);
-		String exact = this.readBack.exactJson(question, written, null, () -> isRepeat);
-		if (!exact.equals(written)) {
-			bounds.check(exact);
-		}
-		return exact;
+		return this.text.exactJson(question, this.text.writeStorable(question), () -> isRepeat);
 	}
 
 	/**

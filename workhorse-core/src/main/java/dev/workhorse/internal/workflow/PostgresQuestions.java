@@ -51,6 +51,9 @@ public final class PostgresQuestions {
 
 	private static final SqlStatement STORE_ANSWER = SqlStatement.load(PostgresQuestions.class, "store-answer.sql");
 
+	/** The name of the value in errors. */
+	private static final String FIELD = "answer";
+
 	private final CallerTransaction transaction;
 
 	private final PayloadCodec codec;
@@ -73,7 +76,8 @@ public final class PostgresQuestions {
 			KeyHasher hasher, WakeUps wakeUps, Listeners listeners) {
 		this.transaction = transaction;
 		this.codec = codec;
-		this.payloads = new PayloadText(codec, Math.min(PostgresSignals.MAX_PAYLOAD_BYTES, settings.maxPayloadBytes()));
+		this.payloads = new PayloadText(codec, FIELD,
+				Math.min(PostgresSignals.MAX_PAYLOAD_BYTES, settings.maxPayloadBytes()));
 		this.equivalence = new JsonEquivalence(codec);
 		this.keyLockWait = new KeyWait(settings.keyWait());
 		this.hasher = hasher;
@@ -196,9 +200,11 @@ public final class PostgresQuestions {
 				});
 			}
 			if (this.answerSchema != null) {
-				AnswerSchema.fromStoredJson(this.answerSchema).findProblem(given.written()).ifPresent((problem) -> {
-					throw problem.refusal();
-				});
+				AnswerSchema.fromStoredJson(this.answerSchema)
+					.findProblem(FIELD, given.written())
+					.ifPresent((problem) -> {
+						throw problem.refusal();
+					});
 			}
 		}
 

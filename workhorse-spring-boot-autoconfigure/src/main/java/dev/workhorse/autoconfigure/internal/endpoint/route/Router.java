@@ -91,11 +91,11 @@ public final class Router {
 	}
 
 	static String describe(InvalidRequestException ex) {
-		String rule = "'%s' must be %s".formatted(PARAMETER_BY_API_ARGUMENT.getOrDefault(ex.field(), ex.field()),
-				ex.bound());
+		// The endpoint takes an answer, and so each of its members, as its payload.
+		String field = ex.field().replaceFirst("^answer\\b", "payload");
+		String rule = "'%s' must be %s".formatted(PARAMETER_BY_API_ARGUMENT.getOrDefault(field, field), ex.bound());
 		// For these values in a payload, the rule alone does not tell what is wrong.
-		boolean needsFinding = ex.field().startsWith("payload")
-				&& ex.found().matches("missing|an empty object|outside .*");
+		boolean needsFinding = field.startsWith("payload") && ex.found().matches("missing|an empty object|outside .*");
 		return (needsFinding) ? rule + " but was " + ex.found() : rule;
 	}
 
