@@ -9,6 +9,7 @@ import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.Handler;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.RetryLaterException;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobHold;
@@ -123,6 +124,16 @@ class HeldIssuesIntegrationTests extends AbstractFleetTests {
 		});
 		assertThat(succeeded("ship")).isOne();
 		assertThat(kinds()).isEmpty();
+	}
+
+	@Test
+	void heldJobDoesNotCountAsWaitingForARetry() {
+		holdAtNewStep();
+		assertThat(Internals.of(this.web).jobs().countAwaitingRetry()).isEmpty();
+		deploy((value, job) -> {
+			throw new RetryLaterException("busy", DAY);
+		});
+		assertThat(Internals.of(this.web).jobs().countAwaitingRetry()).containsEntry("default", 1L);
 	}
 
 	@Test

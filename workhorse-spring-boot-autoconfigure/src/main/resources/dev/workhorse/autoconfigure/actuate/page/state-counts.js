@@ -28,7 +28,7 @@ const CHOICES = {
   waiting: inState('waiting', 'Sleeping, or waiting for a signal, an event or another job.', 'waiting for a step or job'),
   running: inState('running'),
   retrying: { label: 'retrying', criteria: { retrying: 'true' }, has: ({ finishedAt, errorType }) => !finishedAt && Boolean(errorType),
-    title: 'The last attempt failed or was postponed. These jobs also count as waiting to run or running.' },
+    title: 'The last attempt failed or was postponed, or the job is held. These jobs also count as waiting to run or running.' },
   succeeded: inState('succeeded'),
   failed: inState('failed', 'This includes the jobs that were dismissed or run again.'),
   cancelled: inState('cancelled'),
