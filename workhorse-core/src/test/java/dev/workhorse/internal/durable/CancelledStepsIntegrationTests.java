@@ -78,6 +78,41 @@ class CancelledStepsIntegrationTests {
 		assertThat(this.job.calls).containsExactly("reserve", "release");
 	}
 
+	// The changelog advises this for steps that must finish once they have begun.
+	@ParameterizedTest
+	@CsvSource({ "before the child, false, ''", "after its start, false, debit credit",
+			"between its steps, false, debit credit", "after its start, true, debit credit",
+			"between its steps, true, debit credit" })
+	void childTakesAllItsStepsOrNoneWhenItsParentIsCancelled(String moment, boolean transactional, String steps) {
+		String childType = this.job.type + ".child";
+		HandlerDefinition parent = HandlerDefinition.of(this.job.type, String.class, (payload, context) -> {
+			if (moment.equals("before the child")) {
+				cancel(context);
+			}
+			context.invokeChild("transfer", childType, context.jobId());
+			if (moment.equals("after its start")) {
+				cancel(context);
+			}
+			return context.awaitChild("transfer", String.class);
+		});
+		HandlerDefinition child = HandlerDefinition.of(childType, UUID.class, (parentId, context) -> {
+			this.job.effect(context, "debit");
+			if (moment.equals("between its steps")) {
+				CompletableFuture.runAsync(() -> database.jobs().cancel(parentId, SteppedJob.AUDIT)).join();
+			}
+			this.job.effect(context, "credit");
+			return "done";
+		});
+		UUID id = this.job.id();
+		try (Nodes nodes = new Nodes(database)) {
+			Nodes.runDue(nodes.start((node) -> node.manual()
+				.handler((transactional) ? parent.inTransaction() : parent)
+				.handler((transactional) ? child.inTransaction() : child)));
+			assertThat(nodes.job(id).state()).isEqualTo(JobState.CANCELLED);
+		}
+		assertThat(String.join(" ", this.job.calls)).isEqualTo(steps);
+	}
+
 	@Test
 	void workThatStopsEarlyDoesNotLetTheLoopGoOnNorStoreItsFailure() {
 		this.job.deploy((context) -> {
