@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.UUID;
 
 import dev.workhorse.Queue;
+import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.test.CrashTest;
@@ -113,7 +114,8 @@ class HandlerCrashesIntegrationTests {
 		UUID refund = this.queue.enqueue("refund.decide",
 				Map.of("orderId", "A-1", "amount", 5, "complaint", "Cold", "email", "ada@example.com"));
 		this.jobs.runDue();
-		workflows.signal(refund, "review", Map.of("decision", "APPROVE", "explanation", "Sorry"));
+		workflows.answer(workflows.question(refund).orElseThrow().id(),
+				Map.of("decision", "APPROVE", "explanation", "Sorry"), new Audit("ada", "Reviewed"));
 		this.jobs.runDue();
 		assertThat(this.operations.find(refund).orElseThrow().result()).isEqualTo("\"Refunded 5: Sorry\"");
 	}

@@ -19,10 +19,12 @@ import org.springframework.stereotype.Component;
 
 /**
  * Asks a person before it refunds. The job holds no thread while it waits, and the page
- * builds the form for the answer from {@link Review}.
+ * shows the question above a form that it builds from {@link Review}.
  */
 @Component
 class Refunds {
+
+	private static final Duration TIME_TO_REVIEW = Duration.ofDays(3);
 
 	private final Queue queue;
 
@@ -40,7 +42,7 @@ class Refunds {
 	@JobHandler
 	String decide(Refund refund, JobContext job) {
 		try {
-			Review review = job.awaitSignal("review", Review.class, Duration.ofDays(3));
+			Review review = review(refund, job);
 			return switch (review.decision()) {
 				case APPROVE -> "Refunded %s: %s".formatted(refund.amount(), review.explanation());
 				case REJECT -> "Rejected: " + review.explanation();
@@ -49,6 +51,14 @@ class Refunds {
 		catch (WaitTimeoutException ex) {
 			throw new PermanentFailureException("Nobody reviewed the refund within three days", ex);
 		}
+	}
+
+	private static Review review(Refund refund, JobContext job) {
+		if (job.changed("review is a question")) {
+			return job.ask("approval", refund, Review.class, TIME_TO_REVIEW);
+		}
+		// a job of an earlier release already waits for this signal
+		return job.awaitSignal("review", Review.class, TIME_TO_REVIEW);
 	}
 
 	/**

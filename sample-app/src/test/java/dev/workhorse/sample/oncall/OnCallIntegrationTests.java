@@ -18,6 +18,7 @@ import dev.workhorse.operations.QueuePause;
 import dev.workhorse.operations.SearchHit;
 import dev.workhorse.test.JobTester;
 import dev.workhorse.testsupport.Kind;
+import dev.workhorse.workflow.Question;
 import dev.workhorse.workflow.Workflows;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -98,8 +100,26 @@ class OnCallIntegrationTests {
 		this.tester.advance(Duration.ofDays(1));
 		assertThat(states("refund.decide")).containsExactly(JobState.WAITING);
 		UUID refund = find(JobFilter.all().ofType("refund.decide")).get(0).id();
-		this.workflows.signal(refund, "review", new Refunds.Review(decision, "Sorry", null));
+		Question question = this.workflows.question(refund).orElseThrow();
+		assertThat(question.content(Refunds.Refund.class).amount()).isEqualByComparingTo("249.90");
+		this.workflows.answer(question.id(), new Refunds.Review(decision, "Sorry", null), OPERATOR);
 		assertThat(this.workflows.await(refund, String.class, Duration.ofSeconds(1))).isEqualTo(result);
+	}
+
+	@Test
+	void refundOfAnEarlierReleaseStillGetsItsSignal(@Value("${workhorse.schema.name:workhorse}") String schema) {
+		stage("approval");
+		this.tester.runDue();
+		UUID refund = find(JobFilter.all().ofType("refund.decide")).get(0).id();
+		// That release has stored only its wait for the signal.
+		this.jdbc.sql("delete from %s.checkpoint where job_id = ?".formatted(schema)).param(refund).update();
+		this.jdbc.sql("""
+				update %s.job_wait
+				set name = 'review', event = 'workhorse.signal/' || job_id || '/review', seq = seq - 1, question = null,
+				  question_id = null, after_rollback = null
+				where job_id = ?""".formatted(schema)).param(refund).update();
+		this.workflows.signal(refund, "review", new Refunds.Review(Refunds.Decision.REJECT, "Sorry", null));
+		assertThat(this.workflows.await(refund, String.class, Duration.ofSeconds(1))).isEqualTo("Rejected: Sorry");
 	}
 
 	@Test
