@@ -11,12 +11,18 @@ final class Cluster {
 				Move.sometimes(8, (draw) -> new Poll(draw.node())), Move.sometimes(3, (draw) -> new Beat(draw.node())),
 				Move.sometimes(1, (draw) -> new Crash(draw.node())),
 				Move.sometimes(1, (draw) -> new Freeze(draw.node())),
+				Move.sometimes(12, Cluster::freezeBeforeAFollower),
 				Move.sometimes(1, (draw) -> new ChangeRates(draw.upTo(4), draw.upTo(6))));
 	}
 
 	private static Step wakeParent(Draw draw) {
 		draw.job((job) -> job.wait == DurableSteps.Wait.CHILDREN && !job.promoted && Children.haveEnded(job));
 		return new Poll(draw.node());
+	}
+
+	/** A job seldom has a follower while it runs, so a random freeze misses it. */
+	static Step freezeBeforeAFollower(Draw draw) {
+		return new Freeze(draw.nodeOf(draw.anyJob((job) -> job.after != null && job.after.claim != null).after.claim));
 	}
 
 	static void kill(World world, Node node) {

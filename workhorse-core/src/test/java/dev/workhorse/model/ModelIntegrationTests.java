@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -121,6 +122,21 @@ class ModelIntegrationTests {
 			world.run(new Drain());
 			assertThat(world.job("s").state).isEqualTo(Job.State.SUCCEEDED);
 		}
+	}
+
+	@Test
+	void frozenNodeLosesItsJobToAFollower() {
+		List<String> outcomes = new ArrayList<>();
+		try (Store store = new Store(); World world = new World(store, ONE_QUEUE, outcomes::add)) {
+			List.of(sendLatest(1), new Claims.Work(1, "a", 1), sendLatest(2)).forEach(world::run);
+			world.run(Cluster.freezeBeforeAFollower(new Draw(new Random(SEED), world)));
+			assertThat(outcomes).contains("lease recovered, job SUPERSEDED");
+		}
+	}
+
+	private static Step sendLatest(int number) {
+		return new Requests.Send(
+				List.of(new Request(number, Mode.LATEST, Request.Key.K1, Program.PLAIN, Options.in("a"), number)));
 	}
 
 	@Test
