@@ -19,8 +19,6 @@ final class FleetComparison {
 	/** The headers of {@link #cells}. */
 	static final String COLUMNS = "database CPU, µs | ratio | start delay, p50 ms | p99 ms | WAL bytes | round trips";
 
-	private static final int RATE = 200;
-
 	/** Higher than the measured rate, so that the JVM compiles the code sooner. */
 	private static final int WARM_UP_RATE = 500;
 
@@ -82,13 +80,13 @@ final class FleetComparison {
 		try (FleetLauncher.Started started = this.launcher.start(fleet)) {
 			if (this.arguments.warmUp() > 0) {
 				// keeps the statements of the nodes' start out of the figures
-				this.flow.sendAtRandom(started::enqueue, RATE, this.arguments.each().dividedBy(4));
+				this.flow.sendAtRandom(started::enqueue, fleet.rate(), this.arguments.each().dividedBy(4));
 			}
 			Statements.reset(this.database.jdbc());
 			this.statementCosts.reset();
 			Usage before = Usage.read(this.database.jdbc());
 			Supplier<Duration> time = this.database.serverTimeFromNow();
-			List<Double> delays = this.flow.sendAtRandom(started::enqueue, RATE,
+			List<Double> delays = this.flow.sendAtRandom(started::enqueue, fleet.rate(),
 					this.arguments.each().multipliedBy(SteadyFlow.LENGTH));
 			costs(fleet).add(delays.size(), time.get(), Usage.read(this.database.jdbc()).since(before));
 			result(fleet).delays().addAll(delays);

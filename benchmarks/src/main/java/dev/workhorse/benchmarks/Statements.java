@@ -64,7 +64,7 @@ record Statements(List<Kind> kinds) {
 	private Statements ofClaims() {
 		StatementNames names = new StatementNames();
 		return new Statements(this.kinds.stream()
-			.filter((kind) -> names.of(kind.text()).matches("claim-.*|find-ready-job.sql"))
+			.filter((kind) -> names.of(kind.text()).matches("claim-.*|record-and-claim.sql|find-ready-job.sql"))
 			.toList());
 	}
 

@@ -1,6 +1,7 @@
 package dev.workhorse.benchmarks;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +17,12 @@ final class SteadyWorkload implements Workload {
 
 	private static final List<String> WAYS = List.of(TRANSACTION, "no-transaction");
 
+	private static final List<Integer> RATES = List.of(Fleet.USUAL_RATE, 50);
+
 	private static final List<JobSystem> SYSTEMS = List.of(JobSystem.values());
 
-	private static final String HEADER = "| enqueued | system | " + FleetComparison.COLUMNS
-			+ " |\n|---|---|--:|---|--:|--:|--:|--:|\n";
+	private static final String HEADER = "| enqueued | jobs a second | system | " + FleetComparison.COLUMNS
+			+ " |\n|---|--:|---|--:|---|--:|--:|--:|--:|\n";
 
 	private static final String SETTINGS = """
 
@@ -37,14 +40,16 @@ final class SteadyWorkload implements Workload {
 	@Override
 	public Section run(BenchmarkDatabase database, Arguments arguments) {
 		Cases cases = arguments.cases();
-		cases.check(WAYS, SYSTEMS);
-		List<Fleet> fleets = cases.of(WAYS)
-			.stream()
-			.flatMap((way) -> cases.of(SYSTEMS).stream().map((system) -> oneNode(system, way.equals(TRANSACTION))))
-			.toList();
+		cases.check(WAYS, RATES, SYSTEMS);
+		List<Fleet> fleets = new ArrayList<>();
+		for (String way : cases.of(WAYS)) {
+			for (int rate : cases.of(RATES)) {
+				cases.of(SYSTEMS).forEach((system) -> fleets.add(oneNode(system, way.equals(TRANSACTION), rate)));
+			}
+		}
 		FleetComparison comparison = new FleetComparison(database, arguments, fleets).run();
 		StringBuilder table = new StringBuilder(HEADER);
-		fleets.forEach((fleet) -> table.append("| %s | %s | %s |%n".formatted(way(fleet), fleet.system().title(),
+		fleets.forEach((fleet) -> table.append("| %s | %d | %s | %s |%n".formatted(way(fleet), fleet.rate(), fleet.system().title(),
 				comparison.cells(fleet, ratios(comparison, fleet)))));
 		table.append(comparison.warmUpNote());
 		if (cases.of(SYSTEMS).contains(JobSystem.WORKHORSE)) {
@@ -54,8 +59,8 @@ final class SteadyWorkload implements Workload {
 		return new Section(table + SETTINGS, null);
 	}
 
-	private static Fleet oneNode(JobSystem system, boolean inTransaction) {
-		return new Fleet(system, 1, 0, QueueLimit.NONE, inTransaction);
+	private static Fleet oneNode(JobSystem system, boolean inTransaction, int rate) {
+		return new Fleet(system, 1, 0, QueueLimit.NONE, inTransaction, rate);
 	}
 
 	private static String way(Fleet fleet) {
@@ -71,7 +76,7 @@ final class SteadyWorkload implements Workload {
 		}
 		Map<JobSystem, Costs> measured = new EnumMap<>(JobSystem.class);
 		for (JobSystem system : SYSTEMS) {
-			Fleet peer = oneNode(system, fleet.inTransaction());
+			Fleet peer = oneNode(system, fleet.inTransaction(), fleet.rate());
 			if (comparison.contains(peer)) {
 				measured.put(system, comparison.costs(peer));
 			}
