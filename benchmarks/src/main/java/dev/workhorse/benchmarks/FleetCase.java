@@ -25,6 +25,8 @@ final class FleetCase implements AutoCloseable {
 
 	private static final int WEB_NODES = 2;
 
+	private static final int QUIET_RATE = 10;
+
 	private static final int WARM_UP_RATE = 500;
 
 	/** Workers hardly use the application's pool, and both versions share a server. */
@@ -47,10 +49,22 @@ final class FleetCase implements AutoCloseable {
 	}
 
 	VersionNode.Measured measure(int workers, QueueLimit limit, int rate) {
+		return measure(new Fleet(JobSystem.WORKHORSE, workers, WEB_NODES, limit, true, rate));
+	}
+
+	/**
+	 * Measure one node whose queue is not busy, and which enqueues its own jobs.
+	 */
+	VersionNode.Measured measureQuiet(boolean inTransaction) {
+		return measure(new Fleet(JobSystem.WORKHORSE, 1, 0, QueueLimit.NONE, inTransaction, QUIET_RATE));
+	}
+
+	private VersionNode.Measured measure(Fleet fleet) {
+		int rate = fleet.rate();
 		this.jdbc.execute("create extension if not exists pg_stat_statements");
 		this.jdbc.execute(Orders.CREATE);
 		this.jdbc.execute("truncate orders");
-		try (FleetLauncher.Started started = start(new Fleet(JobSystem.WORKHORSE, workers, WEB_NODES, limit, true))) {
+		try (FleetLauncher.Started started = start(fleet)) {
 			// emptying the tables has discarded the plans
 			this.flow.sendAtRandom(started::enqueue, WARM_UP_RATE, this.length.dividedBy(4));
 			this.flow.sendAtRandom(started::enqueue, rate, this.length.dividedBy(6));

@@ -49,8 +49,8 @@ final class SteadyWorkload implements Workload {
 		}
 		FleetComparison comparison = new FleetComparison(database, arguments, fleets).run();
 		StringBuilder table = new StringBuilder(HEADER);
-		fleets.forEach((fleet) -> table.append("| %s | %d | %s | %s |%n".formatted(way(fleet), fleet.rate(), fleet.system().title(),
-				comparison.cells(fleet, ratios(comparison, fleet)))));
+		fleets.forEach((fleet) -> table.append("| %s | %d | %s | %s |%n".formatted(way(fleet), fleet.rate(),
+				fleet.system().title(), comparison.cells(fleet, ratios(comparison, fleet)))));
 		table.append(comparison.warmUpNote());
 		if (cases.of(SYSTEMS).contains(JobSystem.WORKHORSE)) {
 			table.append(retention(database));
