@@ -98,10 +98,9 @@ class ChaosIntegrationTests {
 				callers.awaitEachKind();
 				// races need no faults, but many requests
 				Polling.await("many requests").until(() -> callers.requests().count() > REQUESTS);
-				// under an old snapshot, no request claims its job
-				Polling.await("a request that claims its job")
-					.until(() -> oldSnapshot || DirectTraffic.hasClaimed(direct));
-				System.out.println("Claimed by requests before the faults: " + DirectTraffic.counts(direct));
+				// under an old snapshot, claims store no results
+				Polling.await("a claim that stores a result")
+					.until(() -> oldSnapshot || BusyTraffic.carriedResults(direct) > 0);
 				System.out.println("Before the faults: " + Polling.await("aborts and releases")
 					.until(() -> AbortTraffic.counts(direct), (counts) -> counts.areAtLeast(MIN_ABORTS_AND_RELEASES)));
 				faults.inject(DURATION);
@@ -197,7 +196,7 @@ class ChaosIntegrationTests {
 	private static void report(JdbcTemplate jdbc, Faults faults, Callers callers) {
 		System.out.println("Injected: " + faults);
 		System.out.println("Asked for: " + callers.requests());
-		System.out.println("Claimed by requests: " + DirectTraffic.counts(jdbc));
+		System.out.println("Results stored by claims: " + BusyTraffic.carriedResults(jdbc));
 		System.out.println("By operators: " + AbortTraffic.counts(jdbc));
 		System.out.println("Starts in the slot of a released handler: " + AbortTraffic.startsInReleasedSlots(jdbc));
 		System.out.println("Situations: " + callers.situations(jdbc));

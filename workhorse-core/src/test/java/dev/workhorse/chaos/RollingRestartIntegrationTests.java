@@ -29,7 +29,7 @@ class RollingRestartIntegrationTests {
 	/** What never ends an attempt before its time. */
 	private static final List<Traffic> TRAFFIC = List.of(new PlainTraffic(), new IdempotentTraffic(),
 			new DebouncedTraffic(), new ThrottledTraffic(), new EventTraffic(), new PostingTraffic(),
-			new DirectTraffic());
+			new BusyTraffic());
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.create();
@@ -46,7 +46,7 @@ class RollingRestartIntegrationTests {
 			}
 			Callers callers = new Callers(TRAFFIC, Duration.ofMillis(10));
 			callers.start(database.dataSource(), 2, TestSeed.or(1));
-			Polling.await("a request that claims its job").until(() -> DirectTraffic.hasClaimed(database.jdbc()));
+			Polling.await("a claim that stores a result").until(() -> BusyTraffic.carriedResults(database.jdbc()) > 0);
 			for (int restart = 0; restart < RESTARTS; restart++) {
 				ChildJvm old = nodes[restart % 2];
 				old.terminate();
@@ -56,8 +56,8 @@ class RollingRestartIntegrationTests {
 			}
 			callers.stop();
 			Polling.await("end of all jobs").until(() -> database.count("job_run") == 0);
-			System.out.println("Rolling restart: " + callers.requests() + ", claimed by requests: "
-					+ DirectTraffic.counts(database.jdbc()));
+			System.out.println("Rolling restart: " + callers.requests() + ", results stored by claims: "
+					+ BusyTraffic.carriedResults(database.jdbc()));
 			callers.requests().store(database.dataSource());
 			callers.check(database.dataSource());
 		}

@@ -56,9 +56,9 @@ interface Traffic {
 				new LatestTraffic(), new SlotTraffic(), new CrowdTraffic(), new EventTraffic(), new FamilyTraffic(),
 				new LinkedTraffic(), new PostingTraffic(), new BatchTraffic(), new SignalTraffic(),
 				new RedriveTraffic(), new FailureTraffic(), new ProviderTraffic(), new ErasureTraffic(),
-				new DirectTraffic(), new EffectTraffic(), new AbortTraffic(), new WhileUnfinishedTraffic(),
-				new CopyTraffic(), new PausedTraffic(), new OrderedEventTraffic(), new WithdrawnTraffic(),
-				new OwnLimitsTraffic(), new MovedTraffic(), new BusyTraffic(), new AgentTraffic());
+				new EffectTraffic(), new AbortTraffic(), new WhileUnfinishedTraffic(), new CopyTraffic(),
+				new PausedTraffic(), new OrderedEventTraffic(), new WithdrawnTraffic(), new OwnLimitsTraffic(),
+				new MovedTraffic(), new BusyTraffic(), new AgentTraffic());
 	}
 
 }

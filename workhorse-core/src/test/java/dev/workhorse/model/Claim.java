@@ -38,9 +38,6 @@ final class Claim {
 	/** The same, but a stored step does not end it. */
 	boolean awaitsHeartbeat;
 
-	/** Whether the request for its job made it. */
-	boolean direct;
-
 	/** Whether its node was dead for a while, so that limits may ignore its handler. */
 	boolean presumedDead;
 

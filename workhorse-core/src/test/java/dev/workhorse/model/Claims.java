@@ -12,7 +12,13 @@ final class Claims {
 	static List<Move> moves() {
 		return List.of(Move.always(28, (draw) -> new Work(draw.node(), draw.busyQueue(), draw.upTo(QueueKind.SLOTS))),
 				Move.sometimes(8, (draw) -> new ClaimAhead(draw.node(), draw.busyQueue(), draw.upTo(3))),
-				Move.sometimes(6, (draw) -> new ReleaseAhead(draw.node())));
+				Move.sometimes(6, (draw) -> new ReleaseAhead(draw.node())), Move.always(10, Claims::tick));
+	}
+
+	private static Step tick(Draw draw) {
+		String queue = draw.unlimitedQueue();
+		String handler = draw.handler((claim) -> claim.options.queue().equals(queue));
+		return new Tick(new Handlers.Handle(handler, Handlers.Action.FINISH, false, draw.options()));
 	}
 
 	static List<Claim> register(World world, Node node, List<SteppedWorker.Held> attempts) {
@@ -88,6 +94,10 @@ final class Claims {
 			else {
 				world.reached("job claimed ahead begins");
 			}
+			beginAll(world, node, claims, free);
+		}
+
+		private void beginAll(World world, Node node, List<Claim> claims, int free) {
 			Predicate<Claim> batched = (claim) -> claim.held.context().type().equals(Program.BATCH.type);
 			claims.stream()
 				.limit(free)
@@ -110,7 +120,23 @@ final class Claims {
 			if (!continuesRound && !node.worker.isWithinRound(this.queue)) {
 				Order.checkNothingSkipped(world, this.queue, claims);
 			}
+			Results.followClaim(world, node);
 			return claims;
+		}
+
+	}
+
+	/** A handler ends, and its node claims for that slot before the result is stored. */
+	record Tick(Handlers.Handle end) implements Step {
+
+		@Override
+		public void run(World world) {
+			Claim ended = world.handler(this.end.handler());
+			Node node = ended.node;
+			Step.assume(!ended.freed && world.claims((claim) -> claim.node == node && claim.awaitsSlot()).isEmpty());
+			this.end.run(world);
+			Work work = new Work(world.nodes.indexOf(node), ended.options.queue(), 1);
+			work.beginAll(world, node, work.claim(world, node, 1), 1);
 		}
 
 	}

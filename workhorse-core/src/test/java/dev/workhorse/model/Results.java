@@ -22,6 +22,15 @@ final class Results {
 		}
 	}
 
+	/** A claim may have stored successes. If so, let the recorder store the rest. */
+	static void followClaim(World world, Node node) {
+		if (unrecorded(world, node).stream()
+			.anyMatch((claim) -> claim.hasLease() && world.store.hasEnded(claim.job.id))) {
+			world.reached("claim stores a result");
+			record(world, node);
+		}
+	}
+
 	private static List<Claim> unrecorded(World world, Node node) {
 		return world.claims((claim) -> claim.node == node && (claim.result != null || claim.held.isReleased()));
 	}
@@ -45,9 +54,6 @@ final class Results {
 			fail(world, claim);
 		}
 		world.reached("attempt " + result + ", job " + job.state);
-		if (claim.direct) {
-			world.reached("claim of a request ends as " + result);
-		}
 	}
 
 	private static void release(World world, Claim claim) {
@@ -116,9 +122,6 @@ final class Results {
 			}
 		}
 		world.reached("lease recovered, job " + job.state);
-		if (claim.direct) {
-			world.reached("claim of a request is recovered");
-		}
 	}
 
 	private static void requeue(Job job) {

@@ -149,6 +149,11 @@ final class Store implements AutoCloseable {
 		this.jdbc.update("update workhorse.job_run set ahead = false where job_id = ? and crashes > 0", job);
 	}
 
+	boolean hasEnded(UUID job) {
+		return this.jdbc.queryForObject("select exists (select from workhorse.job_outcome where job_id = ?)",
+				Boolean.class, job);
+	}
+
 	Set<String> pausedQueues() {
 		return Set.copyOf(this.jdbc.queryForList("select queue from workhorse.queue_control", String.class));
 	}

@@ -1,6 +1,8 @@
 package dev.workhorse.racing;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 import dev.workhorse.runtime.WorkhorseBuilder;
 
@@ -12,6 +14,8 @@ import dev.workhorse.runtime.WorkhorseBuilder;
 final class BusyQueues implements Feature {
 
 	private static final String SITUATION = "a busy queue";
+
+	private static final String CARRIED = "a claim that stores the result of another job";
 
 	private Round round;
 
@@ -36,11 +40,17 @@ final class BusyQueues implements Feature {
 		if (this.announced) {
 			verdict.saw(SITUATION);
 		}
+		Set<String> claims = history.changes((change) -> change.is(Change.Kind.RUNNING))
+			.stream()
+			.map(Change::transaction)
+			.collect(Collectors.toSet());
+		history.changes((change) -> change.is(Change.Kind.SUCCEEDED) && claims.contains(change.transaction()))
+			.forEach((change) -> verdict.saw(CARRIED));
 	}
 
 	@Override
 	public List<String> expected() {
-		return List.of(SITUATION);
+		return List.of(SITUATION, CARRIED);
 	}
 
 }

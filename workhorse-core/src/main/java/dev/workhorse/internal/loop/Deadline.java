@@ -49,13 +49,6 @@ public final class Deadline {
 	}
 
 	/**
-	 * Return the time until the deadline, zero if it has passed.
-	 */
-	public Duration timeLeft() {
-		return Duration.ofNanos(Math.max(0, nanosLeft()));
-	}
-
-	/**
 	 * How long a thread may block before it checks this deadline again.
 	 */
 	public long nextWaitNanos() {

@@ -63,10 +63,10 @@ class SqlFilesIntegrationTests {
 		assertThat(file.text()).startsWith("-- ").endsWith("\n").doesNotContain("\t");
 		String code = file.text().replaceAll("--[^\n]*", "").replaceAll("'[^']*'", "''");
 		assertThat(code.replace("collate \"C\"", "")).doesNotContainPattern("[A-Z]");
-		// only a query that locks rows may end with a semicolon
-		assertThat(file.statement().steps().stream().limit(code.chars().filter((c) -> c == ';').count()))
-			.allSatisfy((step) -> assertThat(step.text()).contains("for no key update")
-				.doesNotContainPattern("(update|insert into|delete from) workhorse"));
+		// only a query that locks rows, or limits that wait, may end with a semicolon
+		assertThat(file.statement().steps().stream().limit(code.chars().filter((c) -> c == ';').count())).allSatisfy(
+				(step) -> assertThat(step.text()).containsAnyOf("for no key update", "set_config('lock_timeout'")
+					.doesNotContainPattern("(update|insert into|delete from) workhorse"));
 		assertThat(code.strip()).doesNotEndWith(";");
 		assertThat(file.text().lines()).allSatisfy((line) -> assertThat(line).hasSizeLessThanOrEqualTo(120));
 	}

@@ -63,11 +63,14 @@ public final class LostAnswers extends DelegatingDataSource {
 	}
 
 	private Object lose(String method, Object[] arguments, Object result) throws SQLException {
-		if (method.equals("executeQuery")) {
-			this.delay.run();
+		if (!method.equals("executeQuery") && !method.equals("execute")) {
+			return result;
 		}
-		if (method.equals("executeQuery") && this.left.getAndUpdate((count) -> Math.max(0, count - 1)) > 0) {
-			((ResultSet) result).close();
+		this.delay.run();
+		if (this.left.getAndUpdate((count) -> Math.max(0, count - 1)) > 0) {
+			if (result instanceof ResultSet rows) {
+				rows.close();
+			}
 			throw new SQLException("answer lost", "08006");
 		}
 		return result;

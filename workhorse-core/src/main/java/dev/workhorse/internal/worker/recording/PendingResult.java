@@ -1,7 +1,9 @@
 package dev.workhorse.internal.worker.recording;
 
+import java.time.Duration;
+
 import dev.workhorse.internal.durable.Lease;
-import dev.workhorse.internal.loop.Deadline;
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
 import org.jspecify.annotations.Nullable;
 
@@ -13,15 +15,20 @@ import org.jspecify.annotations.Nullable;
  * @param bytes the size of the result when it arrived; the progress of its attempt may
  * change later
  * @param refusals how many earlier results of the attempt the database has refused
- * @param due when it must stop waiting for other results or a claim
+ * @param dueAt when it must stop waiting for other results or a claim, in terms of
+ * {@link NodeClock}
  */
-record PendingResult(AttemptResult result, @Nullable Throwable error, long bytes, int refusals, Deadline due) {
+record PendingResult(AttemptResult result, @Nullable Throwable error, long bytes, int refusals, long dueAt) {
 
 	/** A larger result would delay the jobs of the claim that stores it. */
 	private static final int MAX_CARRIED_BYTES = 16 * 1024;
 
 	Lease lease() {
 		return this.result.attempt().lease();
+	}
+
+	Duration untilDue() {
+		return Duration.ofNanos(Math.max(0, this.dueAt - NodeClock.nanos()));
 	}
 
 	boolean mayBeCarried() {
