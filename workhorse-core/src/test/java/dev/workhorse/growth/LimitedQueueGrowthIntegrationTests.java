@@ -92,7 +92,7 @@ class LimitedQueueGrowthIntegrationTests extends AbstractGrowthTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 0, 5 })
+	@ValueSource(ints = { 0, 5, 99 })
 	void lingeringBatchHandlerAddsNoClaimsForBlockedKeys(int lingering) {
 		HandlerDefinition batch = HandlerDefinition.ofBatch("batch", String.class, 100, (items) -> {
 		}).linger(Duration.ofMinutes(1));

@@ -46,6 +46,16 @@ final class BatchLinger {
 			.toList();
 	}
 
+	/**
+	 * Return how many jobs can wait for their batches to fill. One more of any type would
+	 * make its batch full.
+	 */
+	int maxWaitingJobs() {
+		return this.handlersWithLinger.stream()
+			.mapToInt((handler) -> Objects.requireNonNull(handler.batching()).size() - 1)
+			.sum();
+	}
+
 	Claimable findClaimableTypes() {
 		if (this.handlersWithLinger.isEmpty() || NodeClock.nanos() - this.skipChecksUntil < 0) {
 			return this.allTypesClaimable;
