@@ -19,15 +19,19 @@ import dev.workhorse.operations.JobSearch;
 import dev.workhorse.runtime.Workhorse;
 
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.util.Assert;
 
 /**
- * How long the views of the page take with a million jobs, and what a search costs.
+ * How long the views of the page take with a million jobs, and what a search or the count
+ * of an erasure costs.
  */
 final class ViewsWorkload implements Workload {
 
 	static final String NAME = "views";
 
-	private static final List<String> PARTS = List.of("page", "search");
+	private static final List<String> PARTS = List.of("page", "erasure", "search");
+
+	private static final int JOBS_TO_ERASE = 500;
 
 	@Override
 	public String name() {
@@ -51,6 +55,9 @@ final class ViewsWorkload implements Workload {
 		if (parts.contains("page")) {
 			tables.add(views(page, count, arguments.rounds()));
 			tables.add(bulkAction(Internals.of(workhorse).jobs()));
+		}
+		if (parts.contains("erasure")) {
+			tables.add(erasure(Internals.of(workhorse).jobs(), database, count));
 		}
 		if (parts.contains("search")) {
 			tables.add(keyLookup(page, database, arguments));
@@ -89,6 +96,21 @@ final class ViewsWorkload implements Workload {
 		return "| whole task | ms |\n|---|---|\n"
 				+ task("count " + Figures.number((double) counted.total()) + " jobs", (System.nanoTime() - start) / 1e6)
 				+ task("cancel a tenth of them", millis(() -> cancelATenth(jobs, counted)));
+	}
+
+	private static String erasure(OperatorJobs jobs, BenchmarkDatabase database, int stored) {
+		int tagged = database.jdbc().update("""
+				update workhorse.job
+				set tags = '{customer:7}'
+				where id in (
+				  select id from workhorse.job where type = 'newsletter' order by md5(cast(id as text)) limit ?
+				)""", JOBS_TO_ERASE);
+		JobSearch search = JobSearch.of(JobFilter.all().tagged("customer:7"));
+		return "| erasure among %s jobs | ms |\n|---|---|\n".formatted(Figures.number(stored))
+				+ task("count " + tagged + " jobs by their tag", millis(() -> {
+					long counted = jobs.prepareBulk(BulkAction.erase(), search).total();
+					Assert.state(counted == tagged, () -> "Counted " + counted + " of " + tagged + " jobs");
+				}));
 	}
 
 	private static String keyLookup(PageViews page, BenchmarkDatabase database, Arguments arguments) {
