@@ -10,7 +10,6 @@ import dev.workhorse.internal.event.NodeListeners;
 import dev.workhorse.internal.job.TypeDefaults;
 import dev.workhorse.internal.maintenance.UnservedQueues;
 import dev.workhorse.internal.recurring.MovedSchedules;
-import dev.workhorse.internal.schema.OversizedIndexes;
 import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.internal.view.WorkerNode;
 import dev.workhorse.internal.worker.NodeWorker;
@@ -48,8 +47,7 @@ final class StoreSetupChecks {
 		UnservedQueues queues = new UnservedQueues(
 				(this.configuration.workerEnabled) ? queuesLeftToOthers(node) : Map.of(), this::liveWorkers,
 				this.warnings);
-		OversizedIndexes indexes = new OversizedIndexes(this.components.workerJdbc, this.warnings);
-		this.checks = List.of(schedules::check, queues::check, indexes::check);
+		this.checks = List.of(schedules::check, queues::check);
 	}
 
 	private Map<String, String> queuesLeftToOthers(NodeWorker node) {

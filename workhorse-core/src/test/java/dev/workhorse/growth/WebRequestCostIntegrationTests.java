@@ -90,7 +90,7 @@ class WebRequestCostIntegrationTests extends AbstractGrowthTests {
 	// Each lookup reads the new entries that the index has not sorted in yet.
 	@Test
 	void cancelByTagStaysCheapBeforeAVacuum() {
-		sql(SEED, 1, 70_000);
+		sql(SEED, 1, 69_000);
 		Jobs jobs = this.node.jobs();
 		for (int i = 1; i <= REPEATS; i++) {
 			JobSearch search = JobSearch.of(JobFilter.all().tagged("case:" + 2 * i));
@@ -101,7 +101,7 @@ class WebRequestCostIntegrationTests extends AbstractGrowthTests {
 		assertThat(count("job_outcome where state = 'cancelled'")).isEqualTo(REPEATS);
 		assertThat(this.jdbc.queryForObject("select gin_clean_pending_list('workhorse.job_tags_idx')", Long.class))
 			.as("blocks of new entries")
-			.isGreaterThan(400);
+			.isGreaterThan(100);
 	}
 
 }

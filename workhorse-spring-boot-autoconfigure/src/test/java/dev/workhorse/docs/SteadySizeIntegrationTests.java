@@ -42,11 +42,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowCallbackHandler;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
- * Runs rounds of mixed work with ever new ids, keys, tags and customers. With retention,
- * vacuum and the manual's {@link IndexRebuild}, every table and index must level off.
+ * Runs rounds of mixed work with ever new ids, keys, tags and customers. With retention
+ * and vacuum, every table and index must level off.
  */
 @Tag(Kind.COST)
 class SteadySizeIntegrationTests {
@@ -87,6 +86,7 @@ class SteadySizeIntegrationTests {
 	void everyTableAndIndexLevelsOff() {
 		this.tables.forEach((table) -> this.jdbc.execute("alter table " + table + " set (autovacuum_enabled = off)"));
 		this.clock.freezeAt(Instant.parse("2030-01-01T00:00:00Z"));
+		useUpTheHashesOfEvents();
 		this.node.start();
 		Map<String, Long> earlyPages = runRounds();
 		Map<String, Long> earlyRows = rows();
@@ -97,6 +97,18 @@ class SteadySizeIntegrationTests {
 				.as("pages of " + name)
 				.isLessThanOrEqualTo(earlyPages.get(name) * 5 / 4 + SPARE_PAGES));
 		});
+	}
+
+	// Their index levels off only once it has most of the 65,536 possible keys.
+	private void useUpTheHashesOfEvents() {
+		this.jdbc.execute("""
+				insert into workhorse.event (id, name, payload, emitted_at, dispatched_at)
+				select gen_random_uuid(), 'old', jsonb_agg(n), now(), now()
+				from generate_series(1, 50000) as n
+				group by n / 1000;
+				select gin_clean_pending_list('workhorse.event_payload_idx');
+				delete from workhorse.event""");
+		this.jdbc.execute("vacuum workhorse.event");
 	}
 
 	/**
@@ -186,7 +198,6 @@ class SteadySizeIntegrationTests {
 				.run();
 		}
 		this.jdbc.execute("vacuum " + String.join(", ", this.tables));
-		assertThatNoException().isThrownBy(new IndexRebuild(this.database.dataSource(), "", "")::rebuild);
 	}
 
 	private Map<String, Long> rows() {

@@ -2,5 +2,11 @@
 -- Locks: none.
 -- Index: job_tags_idx.
 select coalesce(array_agg(tagged.id), '{}') as ids
-from (select job.id from workhorse.job where job.tags @> array[cast(:tag as text)] limit :max_jobs) as tagged
+from (
+  select job.id
+  from workhorse.job
+  where
+    \ir has-tag.part.sql
+  limit :max_jobs
+) as tagged
 having count(*) < :max_jobs

@@ -14,8 +14,6 @@ set jit = off
 as $$
 declare
   max_tried constant integer := 8;
-  -- The payload index stores only scalar values, so it cannot find a pattern that has no scalar.
-  scalar constant jsonpath := 'strict $.** ? (@.type() != "object" && @.type() != "array")';
   tried integer := 0;
   candidate record;
   patterns jsonb[];
@@ -34,7 +32,8 @@ begin
     tried := tried + 1;
     if tried = max_tried then
       patterns := array(select jsonb_build_object(of_event, unnest(workhorse.filter_patterns(filter, 1))));
-      if (select bool_and(jsonb_path_exists(pattern, scalar)) from unnest(patterns) as pattern) then
+      -- The payload index cannot find a pattern that has no hash, such as one without a scalar.
+      if (select bool_and(workhorse.value_hashes(pattern) <> '{}') from unnest(patterns) as pattern) then
         return workhorse.first_event_by_values(of_job, of_event, filter, since, patterns);
       end if;
     end if;

@@ -19,11 +19,15 @@ declare
   first_at timestamptz := 'infinity';
 begin
   for candidate in
-    select *
-    from (
+    select event.*
+    from unnest(patterns) as wanted (pattern)
+    cross join lateral (
       select event.id, event.emitted_at, event.payload
       from workhorse.event
-      where num_nulls(event.dispatched_at) = 0 and jsonb_set('{}', array[event.name], event.payload) @> any (patterns)
+      where num_nulls(event.dispatched_at) = 0
+        and workhorse.value_hashes(jsonb_set('{}', array[event.name], event.payload))
+          @> workhorse.value_hashes(wanted.pattern)
+        and jsonb_set('{}', array[event.name], event.payload) @> wanted.pattern
       offset 0
     ) as event
     where event.emitted_at >= since and event.id not in (select * from workhorse.received_events(of_job))
