@@ -126,8 +126,10 @@ class BenchmarksIntegrationTests {
 
 	@Test
 	void findsJobsByTagKeyAndText(CapturedOutput output) throws Exception {
-		Benchmarks.run(Arguments.parse("--only", "views", "--case", "erasure,search", "--rounds", "1", "--scale", "0.002"));
-		assertThat(output).contains(" jobs by their tag |", "| the oldest job, by its held key |", "| 200 children |", "| 100 jobs of 5 kB |");
+		Benchmarks
+			.run(Arguments.parse("--only", "views", "--case", "erasure,search", "--rounds", "1", "--scale", "0.002"));
+		assertThat(output).contains(" jobs by their tag |", "| the oldest job, by its held key |", "| 200 children |",
+				"| 100 jobs of 5 kB |");
 	}
 
 	@Test

@@ -55,7 +55,8 @@ class HashedIndexGrowthIntegrationTests extends AbstractGrowthTests {
 
 	@Test
 	void tagWithTheSameHashesIsNotFound() {
-		assertThat(select("workhorse.tag_hashes('{order:208363}') @> workhorse.tag_hashes('{order:305167}')")).isEqualTo("true");
+		assertThat(select("workhorse.tag_hashes('{order:208363}') @> workhorse.tag_hashes('{order:305167}')"))
+			.isEqualTo("true");
 		start((payload, job) -> null);
 		this.node.queue().enqueue("work", "", EnqueueOptions.defaults().tags("order:208363"));
 		UUID job = this.node.queue().enqueue("work", "", EnqueueOptions.defaults().tags("order:305167"));

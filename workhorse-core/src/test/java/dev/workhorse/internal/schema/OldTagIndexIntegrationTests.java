@@ -41,12 +41,13 @@ class OldTagIndexIntegrationTests {
 		}
 		new SchemaMigrator(database.dataSource(), schema, 10).migrate();
 		String lookup = OLD_LOOKUP.formatted(schema);
-		new TransactionTemplate(new DataSourceTransactionManager(database.dataSource())).executeWithoutResult((status) -> {
-			this.jdbc.execute("set local enable_seqscan = off");
-			assertThat(this.jdbc.queryForObject(lookup, Long.class)).isOne();
-			String plan = String.join("\n", this.jdbc.queryForList("explain " + lookup, String.class));
-			assertThat(plan.contains("Index Cond")).as(plan).isEqualTo(renamed);
-		});
+		new TransactionTemplate(new DataSourceTransactionManager(database.dataSource()))
+			.executeWithoutResult((status) -> {
+				this.jdbc.execute("set local enable_seqscan = off");
+				assertThat(this.jdbc.queryForObject(lookup, Long.class)).isOne();
+				String plan = String.join("\n", this.jdbc.queryForList("explain " + lookup, String.class));
+				assertThat(plan.contains("Index Cond")).as(plan).isEqualTo(renamed);
+			});
 	}
 
 }

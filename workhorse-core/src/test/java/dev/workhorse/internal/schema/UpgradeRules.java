@@ -32,7 +32,8 @@ final class UpgradeRules {
 			+ "|alter column [a-z_]+ (set default [^,]+|drop default|drop not null)"
 			+ "|add constraint [a-z_]+ (check|foreign key) .* not valid" + "|validate constraint [a-z_]+"
 			+ "|drop constraint [a-z_]+|set \\(.*\\))|create (trigger|or replace view) .*" + "|alter index " + NAME
-			+ " (set \\(deduplicate_items = \\w+\\)|alter column 1 set statistics 0|rename to [a-z_]+)" + "|drop trigger [a-z_]+ on " + NAME
+			+ " (set \\(deduplicate_items = \\w+\\)|alter column 1 set statistics 0|rename to [a-z_]+)"
+			+ "|drop trigger [a-z_]+ on " + NAME
 			// this table has one row
 			+ "|update \\$\\{schema}\\.key_secret set .*");
 
