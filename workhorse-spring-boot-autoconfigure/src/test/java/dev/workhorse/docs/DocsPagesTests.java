@@ -99,7 +99,7 @@ class DocsPagesTests {
 
 	@Test
 	void classesAreInThePackagesThatAreNamed() {
-		Matcher row = PACKAGE.matcher(Book.read(Book.root().resolve("docs/choosing.md")));
+		Matcher row = PACKAGE.matcher(Book.read(Book.root().resolve("docs/introduction.md")));
 		assertThat(row.results()).isNotEmpty().allSatisfy((found) -> {
 			String directory = "src/main/java/" + found.group(1).replace('.', '/');
 			assertThat(found.group(2).replaceAll("[` ]", "").split(","))
