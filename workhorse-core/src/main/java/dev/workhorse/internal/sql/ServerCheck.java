@@ -31,7 +31,7 @@ public final class ServerCheck {
 		return ("Workhorse needs PostgreSQL %d or later, but the DataSource connects to %s %d; %s. "
 				+ "To develop without PostgreSQL, add workhorse-spring-boot-starter-test, and start from a main class in "
 				+ "src/test with SpringApplication.from(YourApplication::main).with(EmbeddedPostgresConfiguration.class)"
-				+ ".run(args), as docs/development.md shows")
+				+ ".run(args), as the end of docs/getting-started.md shows")
 			.formatted(OLDEST_POSTGRESQL, server.getDatabaseProductName(), server.getDatabaseMajorVersion(), cure);
 	}
 

@@ -78,7 +78,7 @@ class LaptopIntegrationTests {
 		try (ChildJvm shop = launch(ShopApplication.class).start()) {
 			assertThat(failureOf(shop)).containsSubsequence("connects to H2", "Action:", "DataSource bean of your own",
 					"workhorse-spring-boot-starter-test", ".with(EmbeddedPostgresConfiguration.class)",
-					"docs/development.md");
+					"docs/getting-started.md");
 		}
 		assertThat(home()).doesNotExist();
 	}

@@ -25,7 +25,7 @@ class StoreOnH2Tests {
 		DataSource h2 = new DriverManagerDataSource("jdbc:h2:mem:acme");
 		Workhorse workhorse = Workhorse.builder(h2).stores(new OneStore(h2)).build();
 		assertThatExceptionOfType(JobStoreException.class).isThrownBy(workhorse::prepareSchema)
-			.withMessageContainingAll("acme", "needs PostgreSQL", "connects to H2", "docs/development.md");
+			.withMessageContainingAll("acme", "needs PostgreSQL", "connects to H2", "docs/getting-started.md");
 	}
 
 	private record OneStore(DataSource database) implements JobStores {

@@ -34,7 +34,7 @@ class GradleSnippetsScriptTests {
 	void createCheckout(@TempDir Path directory) throws IOException {
 		this.checkout = new Checkout(directory);
 		for (String path : List.of("pom.xml", ".ci/releasing", ".ci/application", "docs/getting-started.md",
-				"docs/testing.md", "docs/development.md", "docs/operating/flyway.md")) {
+				"docs/testing.md", "docs/operating/flyway.md")) {
 			this.checkout.take(path);
 		}
 		this.checkout.writeScript("bin/gradle", GRADLE);
@@ -44,7 +44,7 @@ class GradleSnippetsScriptTests {
 	@Test
 	void buildsWithTheSnippetsOfTheManual() throws Exception {
 		assertThat(this.checkout.succeed(this.command))
-			.containsSubsequence(":workhorse-spring-boot-starter:", "useJUnitPlatform", ":embedded-postgres:",
+			.containsSubsequence(":workhorse-spring-boot-starter:", ":embedded-postgres:", "useJUnitPlatform",
 					"tasks.register(", "the exported schema", "tasks.register<JavaExec>", "the exported schema")
 			.doesNotContain("```", "@spring-boot.version@", "NOT CHECKED");
 	}
