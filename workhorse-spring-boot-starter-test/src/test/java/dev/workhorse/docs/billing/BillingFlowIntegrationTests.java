@@ -25,6 +25,7 @@ import static org.mockito.Mockito.atLeastOnce;
 import static org.mockito.Mockito.times;
 
 @Tag(Kind.DOCS)
+// tag::flow[]
 @SpringBootTest
 @AutoConfigureWorkhorse(strict = true)
 @Transactional
@@ -47,6 +48,7 @@ class BillingFlowIntegrationTests {
 		this.jobs.advance(Duration.ofDays(1));
 		then(this.mails).should().remind(1, "ada@example.com");
 	}
+	// end::flow[]
 
 	@Test
 	void reminderIsSentAgainWhenTheMailServerWasDown() {
@@ -79,6 +81,7 @@ class BillingFlowIntegrationTests {
 		assertThat(bills.findById(1L).orElseThrow().isPaid()).isTrue();
 	}
 
+	// tag::failure[]
 	@Test
 	void reminderThatNeverSucceedsBecomesADeadLetter() {
 		willThrow(new IllegalStateException("no mail server")).given(this.mails).remind(anyLong(), any());
@@ -86,5 +89,9 @@ class BillingFlowIntegrationTests {
 		this.jobs.ignoringFailures().advance(Duration.ofDays(90));
 		assertThat(this.jobs).hasFailed(Billing.RemindCustomer.class).withError(IllegalStateException.class);
 	}
+	// end::failure[]
+
+	// tag::flow[]
 
 }
+// end::flow[]
