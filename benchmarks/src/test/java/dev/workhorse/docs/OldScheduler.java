@@ -51,7 +51,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 abstract class OldScheduler implements AutoCloseable {
 
-	private static final Path PAGE = Path.of("../docs/moving-stored-jobs.md");
+	private static final Path PAGE = Path.of("../docs/moving.md");
 
 	private final String name;
 
