@@ -37,8 +37,8 @@ public @interface JobType {
 	/**
 	 * How long a repeat with the same {@link JobKey} is recognised, up to 365 days, for
 	 * example {@code 90d}, {@code P90D} or a placeholder.
-	 * @return the ttl; empty means {@code workhorse.enqueue.idempotency-ttl}, 24 hours by
-	 * default
+	 * @return the ttl; empty means {@code workhorse.enqueue.idempotency-ttl}, which is
+	 * {@code 24h} by default
 	 */
 	String ttl() default "";
 
@@ -47,7 +47,8 @@ public @interface JobType {
 	 * {@link EnqueueOptions#whileUnfinished(Idempotency)}. The payload must have a
 	 * {@code JobKey}, and {@link #ttl()} must be empty. Such a key works with
 	 * {@code Queue.enqueue}; {@code Conductor.invoke} refuses it.
-	 * @return whether the key is free as soon as its job has ended
+	 * @return whether the key is free as soon as its job has ended; by default
+	 * {@code false}
 	 */
 	boolean keyWhileUnfinished() default false;
 

@@ -43,7 +43,8 @@ public @interface Recurring {
 	 * the month, month and day of the week, for example {@code 0 0 6 * * MON-FRI}, or a
 	 * macro such as {@code @daily}. Unlike in Unix cron, a day must match both the day of
 	 * the month and the day of the week.
-	 * @return the cron expression; {@code -} switches the annotation off
+	 * @return the cron expression; empty means none, and {@code -} switches the
+	 * annotation off
 	 */
 	String cron() default "";
 
@@ -51,7 +52,7 @@ public @interface Recurring {
 	 * The interval between two runs instead of a cron expression, as a duration in whole
 	 * seconds. Intervals are counted from the epoch unless you set {@link #from()}:
 	 * {@code 15m} runs on each quarter hour.
-	 * @return the interval; {@code -} switches the annotation off
+	 * @return the interval; empty means none, and {@code -} switches the annotation off
 	 */
 	String every() default "";
 
@@ -60,7 +61,7 @@ public @interface Recurring {
 	 * an interval, as a duration in whole seconds. The first run is due at once. A run
 	 * ends with its last attempt, whatever the outcome. Unless you choose a retry policy,
 	 * a retry waits no longer than this delay.
-	 * @return the delay; {@code -} switches the annotation off
+	 * @return the delay; empty means none, and {@code -} switches the annotation off
 	 */
 	String fixedDelay() default "";
 
@@ -104,7 +105,7 @@ public @interface Recurring {
 
 	/**
 	 * The only job store in which the job recurs, if the application declares several.
-	 * @return the name of the store; default: every store
+	 * @return the name of the store; empty means every store
 	 */
 	String store() default "";
 
@@ -112,13 +113,13 @@ public @interface Recurring {
 	 * Whether a planned run starts even if the previous run has not ended. Without
 	 * overlap, a new run is skipped if the previous one is running, and replaces the
 	 * previous one if that is still waiting to start.
-	 * @return whether occurrences may overlap
+	 * @return whether occurrences may overlap; by default {@code false}
 	 */
 	boolean overlap() default false;
 
 	/**
 	 * Whether one job makes up for the planned runs that were missed while no node ran.
-	 * @return whether to catch up
+	 * @return whether to catch up; by default {@code true}
 	 */
 	boolean catchUp() default true;
 

@@ -24,7 +24,7 @@ import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the aspect and the setting of {@code docs/reference/annotations.md}.
+ * Runs the aspect and the setting of {@code docs/reference/steps.md}.
  */
 @Tag(Kind.DOCS)
 class AspectDocsIntegrationTests {
@@ -36,7 +36,7 @@ class AspectDocsIntegrationTests {
 
 	@Test
 	void aspectCountsAWaitAsAFailureUnlessTheSettingNamesIt() {
-		String setting = Book.read(Book.root().resolve("docs/reference/annotations.md"))
+		String setting = Book.read(Book.root().resolve("docs/reference/steps.md"))
 			.lines()
 			.filter((line) -> line.startsWith(PROPERTY))
 			.findFirst()

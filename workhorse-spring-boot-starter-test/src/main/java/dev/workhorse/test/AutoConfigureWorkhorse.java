@@ -25,7 +25,8 @@ public @interface AutoConfigureWorkhorse {
 	/**
 	 * Whether worker threads run the jobs as in production, and the job store's clock
 	 * runs in real time. With workers, wait for jobs with {@link JobTester#awaitDone()}.
-	 * @return whether there are worker threads; by default only the test runs jobs
+	 * @return whether there are worker threads; by default {@code false}, so only the
+	 * test runs jobs
 	 */
 	boolean workers() default false;
 
@@ -40,7 +41,8 @@ public @interface AutoConfigureWorkhorse {
 	 * itself to wait, or awaits an event that the test emitted before the call, or if a
 	 * job's rollback undoes a {@code REQUIRES_NEW} transaction that would stay committed
 	 * on a worker.
-	 * @return whether to be strict; by default, differences are logged as warnings
+	 * @return whether to be strict; by default {@code false}, so differences are logged
+	 * as warnings
 	 */
 	boolean strict() default false;
 

@@ -43,14 +43,14 @@ public @interface CrashTest {
 	/**
 	 * The number of the only crash point to test, for debugging. The message of a failed
 	 * run names the number of its point.
-	 * @return the number of the point, from 1; by default 0, for all points
+	 * @return the number of the point, from 1; 0 means all points
 	 */
 	int at() default 0;
 
 	/**
 	 * The maximum number of crash points. A test with more points fails after its first
 	 * run.
-	 * @return the maximum; by default 200
+	 * @return the maximum; by default {@code 200}
 	 */
 	int maxPoints() default 200;
 

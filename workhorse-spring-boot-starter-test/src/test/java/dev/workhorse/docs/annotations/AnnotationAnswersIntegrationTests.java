@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * The answers of {@code docs/reference/annotations.md}.
+ * What the reference says about names, the last attempt and properties in annotations.
  */
 @JdbcTest
 @AutoConfigureWorkhorse(strict = true)
