@@ -145,7 +145,7 @@
 					<scope>test</scope>
 				</dependency>
 				<dependency>
-					<!-- docs/learning/encrypted-fields.md -->
+					<!-- docs/recipes/encryption.md -->
 					<groupId>com.google.crypto.tink</groupId>
 					<artifactId>tink</artifactId>
 					<version>${tink.version}</version>

@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 /**
- * Changes priorities and queues as {@code docs/learning/finding-jobs.md} and
+ * Changes priorities and queues as {@code docs/learning/finding.md} and
  * {@code docs/reference/outcomes.md} say.
  */
 @Tag(Kind.DOCS)

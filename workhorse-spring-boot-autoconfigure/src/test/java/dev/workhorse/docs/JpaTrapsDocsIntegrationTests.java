@@ -43,8 +43,8 @@ import org.springframework.web.context.WebApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Follows the advice about JPA in {@code docs/learning/enqueue-and-transactions.md} and
- * {@code docs/learning/brokers.md}.
+ * Follows the advice about JPA in {@code docs/learning/enqueue.md} and
+ * {@code docs/recipes/brokers.md}.
  */
 @NullMarked
 @Tag(Kind.DOCS)

@@ -35,8 +35,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Proves the table in {@code docs/learning/changing-payloads.md}, with the codec of a
- * Spring Boot application and with the one on Jackson 2.
+ * Proves the table in {@code docs/learning/payloads.md}, with the codec of a Spring Boot
+ * application and with the one on Jackson 2.
  */
 @Tag(Kind.DOCS)
 class PayloadChangesIntegrationTests {

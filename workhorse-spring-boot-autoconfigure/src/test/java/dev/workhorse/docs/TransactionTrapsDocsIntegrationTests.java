@@ -28,7 +28,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The warnings of {@code docs/learning/enqueue-and-transactions.md} and
+ * The warnings of {@code docs/learning/enqueue.md} and
  * {@code docs/learning/exactly-once-effects.md}.
  */
 @Tag(Kind.DOCS)

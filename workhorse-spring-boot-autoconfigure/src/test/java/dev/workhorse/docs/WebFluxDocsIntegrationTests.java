@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 
 /**
- * Runs what {@code docs/learning/webflux.md} shows.
+ * Runs what {@code docs/recipes/webflux.md} shows.
  */
 @Tag(Kind.DOCS)
 class WebFluxDocsIntegrationTests {

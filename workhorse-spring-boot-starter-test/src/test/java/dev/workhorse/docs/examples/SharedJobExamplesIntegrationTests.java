@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Runs the examples and the mistakes of {@code docs/learning/while-unfinished.md}.
+ * Runs the examples and the mistakes of {@code docs/learning/keys.md}.
  */
 class SharedJobExamplesIntegrationTests extends LearningExamples {
 

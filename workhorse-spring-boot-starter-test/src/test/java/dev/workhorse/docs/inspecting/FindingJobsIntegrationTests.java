@@ -35,7 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 /**
- * The examples of {@code docs/learning/finding-jobs.md}.
+ * The examples of {@code docs/learning/finding.md}.
  */
 @JdbcTest
 @AutoConfigureWorkhorse(strict = true)

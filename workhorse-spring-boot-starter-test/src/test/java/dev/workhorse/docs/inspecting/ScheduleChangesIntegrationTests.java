@@ -25,7 +25,7 @@ import org.springframework.test.context.ContextConfiguration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Changes and removes schedules, as {@code docs/learning/recurring-jobs.md} describes.
+ * Changes and removes schedules, as {@code docs/learning/schedules.md} describes.
  */
 @JdbcTest
 @AutoConfigureWorkhorse

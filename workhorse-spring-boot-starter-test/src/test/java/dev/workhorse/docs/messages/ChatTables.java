@@ -8,8 +8,8 @@ import java.util.List;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * The inbox as {@code docs/learning/messages.md} shows it, and a transcript of the
- * handled messages.
+ * The inbox as {@code docs/recipes/messages.md} shows it, and a transcript of the handled
+ * messages.
  */
 class ChatTables {
 
@@ -20,7 +20,7 @@ class ChatTables {
 	}
 
 	void create() throws IOException {
-		this.jdbc.execute(Files.readString(Path.of("../docs/learning/messages.md")).split("```(sql)?", -1)[3]);
+		this.jdbc.execute(Files.readString(Path.of("../docs/recipes/messages.md")).split("```(sql)?", -1)[3]);
 		this.jdbc.execute("create table transcript (seq bigserial, chat text, text text)");
 	}
 

@@ -25,8 +25,8 @@ import org.springframework.transaction.annotation.Transactional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Races the callers of the recipes in {@code docs/learning/messages.md} against each
- * other and against worker threads.
+ * Races the callers of the recipes in {@code docs/recipes/messages.md} against each other
+ * and against worker threads.
  */
 @Tag(Kind.PROCESS)
 @JdbcTest

@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Runs the recipes of {@code docs/learning/messages.md}, one job at a time.
+ * Runs the recipes of {@code docs/recipes/messages.md}, one job at a time.
  */
 @JdbcTest
 @AutoConfigureWorkhorse(strict = true)

@@ -53,7 +53,7 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.willAnswer;
 
 /**
- * The recipe of {@code docs/learning/encrypted-fields.md}, and its traps.
+ * The recipe of {@code docs/recipes/encryption.md}, and its traps.
  */
 @JdbcTest
 @AutoConfigureWorkhorse(strict = true)

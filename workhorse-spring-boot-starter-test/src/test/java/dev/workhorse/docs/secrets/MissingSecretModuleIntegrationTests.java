@@ -23,8 +23,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 /**
- * An application that has left out the module of
- * {@code docs/learning/encrypted-fields.md}.
+ * An application that has left out the module of {@code docs/recipes/encryption.md}.
  */
 @JdbcTest
 @AutoConfigureWorkhorse(strict = true)
