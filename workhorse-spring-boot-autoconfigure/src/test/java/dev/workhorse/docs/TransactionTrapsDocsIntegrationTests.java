@@ -28,8 +28,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The warnings of {@code docs/learning/enqueue.md} and
- * {@code docs/learning/exactly-once-effects.md}.
+ * The warnings of {@code docs/learning/enqueue.md} and {@code docs/learning/handlers.md}.
  */
 @Tag(Kind.DOCS)
 class TransactionTrapsDocsIntegrationTests {

@@ -28,7 +28,7 @@ import org.springframework.test.context.ContextConfiguration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The examples of {@code docs/learning/life-of-a-job.md}.
+ * The examples of {@code docs/learning/handlers.md}.
  */
 @JdbcTest
 @AutoConfigureWorkhorse(strict = true)
@@ -85,7 +85,7 @@ class LifeOfAJobIntegrationTests {
 	}
 
 	private static String page() throws IOException {
-		return Files.readString(Path.of("../docs/learning/life-of-a-job.md"));
+		return Files.readString(Path.of("../docs/learning/handlers.md"));
 	}
 
 }
