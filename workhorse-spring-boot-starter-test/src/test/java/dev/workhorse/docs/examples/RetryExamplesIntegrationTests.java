@@ -20,7 +20,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Checks the times and log lines of {@code docs/learning/retries-and-dead-letters.md}.
+ * Checks the times and log lines of {@code docs/learning/failures.md}.
  */
 class RetryExamplesIntegrationTests extends LearningExamples {
 
