@@ -12,7 +12,7 @@ import dev.workhorse.operations.QueuePart;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The planned pause of {@code docs/learning/pausing.md}.
+ * The planned pause of {@code docs/learning/limits.md}.
  */
 class Geocoding {
 

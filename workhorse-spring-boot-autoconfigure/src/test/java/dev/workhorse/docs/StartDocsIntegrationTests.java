@@ -25,7 +25,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Checks when a starting node takes jobs, as {@code docs/learning/workers.md} describes.
+ * Checks when a starting node takes jobs, as {@code docs/learning/limits.md} describes.
  */
 @Tag(Kind.DOCS)
 class StartDocsIntegrationTests {

@@ -30,7 +30,7 @@ import org.springframework.test.context.ContextConfiguration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Time keeps running during a pause, as {@code docs/learning/pausing.md} warns.
+ * Time keeps running during a pause, as {@code docs/learning/limits.md} warns.
  */
 @JdbcTest
 @AutoConfigureWorkhorse
