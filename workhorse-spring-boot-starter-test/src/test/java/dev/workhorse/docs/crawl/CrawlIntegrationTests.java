@@ -27,8 +27,7 @@ import org.springframework.test.context.ContextConfiguration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the open group of {@code docs/learning/dependencies-and-groups.md}, one job at a
- * time.
+ * Runs the open group of {@code docs/learning/workflows.md}, one job at a time.
  */
 @JdbcTest
 @AutoConfigureWorkhorse(strict = true)

@@ -23,8 +23,8 @@ import org.springframework.transaction.annotation.Transactional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the open group of {@code docs/learning/dependencies-and-groups.md} on worker
- * threads, with more members than one check can wait for.
+ * Runs the open group of {@code docs/learning/workflows.md} on worker threads, with more
+ * members than one check can wait for.
  */
 @Tag(Kind.PROCESS)
 @JdbcTest

@@ -8,8 +8,8 @@ import java.util.List;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * The tables that {@code docs/learning/dependencies-and-groups.md} shows, and one for the
- * reports of its callback.
+ * The tables that {@code docs/learning/workflows.md} shows, and one for the reports of
+ * its callback.
  */
 class CrawlTables {
 
@@ -20,7 +20,7 @@ class CrawlTables {
 	}
 
 	void create() throws IOException {
-		String page = Files.readString(Path.of("../docs/learning/dependencies-and-groups.md"));
+		String page = Files.readString(Path.of("../docs/learning/workflows.md"));
 		this.jdbc.execute(page.split("```sql", 2)[1].split("```", 2)[0]);
 		this.jdbc.execute("create table crawl_report (text text)");
 	}

@@ -7,7 +7,7 @@ import dev.workhorse.handler.JobHandler;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * The crawl of {@code docs/learning/dependencies-and-groups.md}.
+ * The crawl of {@code docs/learning/workflows.md}.
  */
 class Crawler {
 

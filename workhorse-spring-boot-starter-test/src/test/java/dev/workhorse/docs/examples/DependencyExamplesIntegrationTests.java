@@ -12,7 +12,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the examples of {@code docs/learning/dependencies-and-groups.md}.
+ * Runs the examples of {@code docs/learning/workflows.md}.
  */
 class DependencyExamplesIntegrationTests extends LearningExamples {
 
