@@ -82,7 +82,7 @@ class DataRecipesIntegrationTests {
 			waiting = client.queue().enqueue(new SendMail(2, "confirmation"));
 			client.conductor().emit("order.paid", 1);
 			client.recurringJobs().put("report-7", new SendMail(7, "report"), Recurrence.every(Duration.ofHours(1)));
-			shop.run(Recipe.of("backup.md", "Back up, restore and move jobs").block("bash"));
+			shop.run(Recipe.of("retention.md", "Back up your jobs").block("bash"));
 			assertThat(node.isAlive()).isTrue();
 		}
 	}
@@ -90,12 +90,12 @@ class DataRecipesIntegrationTests {
 	@BeforeEach
 	void restore() {
 		this.database = new ShopDatabase(oldServer.server());
-		shop.run(Recipe.of("backup.md", "Restore a backup").inline("pg_restore"));
+		shop.run(Recipe.of("retention.md", "Restore a backup").inline("pg_restore"));
 	}
 
 	@Test
 	void restoredJobsRunUnlessTheyAreCancelledFirst() {
-		String noWorker = Recipe.of("backup.md", "Restore a backup").inline("workhorse.worker");
+		String noWorker = Recipe.of("retention.md", "Restore a backup").inline("workhorse.worker");
 		Workhorse client = this.database.client();
 		try (ChildJvm node = shop.configure(this.database.jdbcUrl(), noWorker).startNode()) {
 			client.jobs().cancel(waiting, AUDIT);
@@ -108,13 +108,13 @@ class DataRecipesIntegrationTests {
 
 	@Test
 	void revokeClosesWhatDefaultPrivilegesHaveOpened() {
-		String revoke = Recipe.of("../learning/events-from-sql.md", "Let another role emit").inline("revoke");
+		String revoke = Recipe.of("../learning/events.md", "Let another role emit").inline("revoke");
 		assertThatReaderEmitsUntil(() -> this.database.jdbc().execute(revoke));
 	}
 
 	@Test
 	void firstNodeClosesWhatARestoreWithoutPrivilegesHasOpened() {
-		Recipe recipe = Recipe.of("backup.md", "Restore a backup");
+		Recipe recipe = Recipe.of("retention.md", "Restore a backup");
 		this.database = new ShopDatabase(oldServer.server());
 		shop.run(recipe.inline("pg_restore") + " " + recipe.inline("--no-acl"));
 		this.database.signIn("postgres", "shop").execute("grant pg_read_all_data to reader");
@@ -137,7 +137,7 @@ class DataRecipesIntegrationTests {
 		this.database.jdbc().execute("""
 				insert into workhorse.subscription (event, type, queue, options, declared_at)
 				values ('migrated', 'reindex', 'default', '{}', now())""");
-		this.database.jdbc().execute(Recipe.of("backup.md", "Copy production to staging").block("sql"));
+		this.database.jdbc().execute(Recipe.of("retention.md", "Copy production to staging").block("sql"));
 		// as a migration does, before any node has declared its subscriptions
 		this.database.jdbc().execute("begin; select workhorse.emit('migrated', '1'); rollback");
 		try (ChildJvm node = shop.configure(this.database.jdbcUrl(), "workhorse.keys.pepper=staging").startNode()) {
@@ -159,7 +159,7 @@ class DataRecipesIntegrationTests {
 			Workhorse copy = Workhorse.builder(this.database.signIn("shop", "shop_copy").getDataSource()).build();
 			copy.prepareSchema();
 			this.database.signIn("shop", "shop_copy").execute(ShopDatabase.CREATE_TABLES);
-			shop.run(Recipe.of("backup.md", "Load only the data").block("bash"));
+			shop.run(Recipe.of("retention.md", "Load only the data").block("bash"));
 			assertThatTheShopGoesOn(this.database.jdbcUrl("shop_copy"), copy, JobState.SUCCEEDED);
 			this.database.assertThatItHasTheClutter("shop_copy");
 		}
@@ -173,7 +173,7 @@ class DataRecipesIntegrationTests {
 		ShopDatabase target = prepareMove("admin");
 		target.imitateAzure();
 		target.grantAsOnAzure();
-		shop.run(Recipe.of("backup.md", "Move with pg_dump").block("bash"));
+		shop.run(Recipe.of("retention.md", "Move with pg_dump").block("bash"));
 		assertThatTheShopGoesOn(target.jdbcUrl(), target.client(), JobState.SUCCEEDED);
 		target.assertThatItHasTheClutter("shop");
 	}
@@ -181,7 +181,7 @@ class DataRecipesIntegrationTests {
 	@Test
 	void replicationMovesTheShopWhileItRuns() {
 		ShopDatabase target = prepareMove("postgres");
-		List<String> steps = Recipe.of("backup.md", "Move with logical replication").blocks("bash");
+		List<String> steps = Recipe.of("retention.md", "Move with logical replication").blocks("bash");
 		assertThat(steps).hasSize(2);
 		UUID late;
 		try (ChildJvm node = shop.configure(this.database.jdbcUrl(), SHORT_LEASE).startNode()) {

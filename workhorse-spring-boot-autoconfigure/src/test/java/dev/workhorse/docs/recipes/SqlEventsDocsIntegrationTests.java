@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @EnabledIf(value = "dev.workhorse.testsupport.InstalledPostgres#isInstalled", disabledReason = "There is no psql")
 class SqlEventsDocsIntegrationTests {
 
-	private static final Recipe recipe = Recipe.ofPage("../learning/events-from-sql.md");
+	private static final Recipe recipe = Recipe.ofPage("../learning/events.md");
 
 	@AutoClose
 	private static final TestDatabase database = TestJobStore.migratedDatabase();
