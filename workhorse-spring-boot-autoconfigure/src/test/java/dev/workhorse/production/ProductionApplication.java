@@ -21,9 +21,9 @@ import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 
 /**
- * An application with all the recipes of {@code docs/operating/wiring.md}: Hibernate with
- * a schema for each tenant, and read-only transactions on a standby. Its reports have a
- * second pool and manager.
+ * An application with all the recipes of {@code docs/operating/database.md}: Hibernate
+ * with a schema for each tenant, and read-only transactions on a standby. Its reports
+ * have a second pool and manager.
  */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @EnableAutoConfiguration

@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * Falls into the traps that {@code docs/operating/wiring.md} names, and follows its
+ * Falls into the traps that {@code docs/operating/database.md} names, and follows its
  * advice.
  */
 @Tag(Kind.PROCESS)
