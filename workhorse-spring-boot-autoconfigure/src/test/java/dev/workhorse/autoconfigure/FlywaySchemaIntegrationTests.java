@@ -38,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
  * The application's Flyway creates and upgrades the schema, as
- * {@code docs/operating/flyway.md} says.
+ * {@code docs/operating/schema.md} says.
  */
 @Tag(Kind.SCHEMA)
 class FlywaySchemaIntegrationTests {
@@ -73,7 +73,7 @@ class FlywaySchemaIntegrationTests {
 		Files.writeString(this.migrations.resolve("V1__workhorse.sql"), export());
 		Files.writeString(this.migrations.resolve("V2__upgrade.sql"),
 				"alter table workhorse.job add column later text");
-		String page = Files.readString(Path.of("../docs/operating/flyway.md"));
+		String page = Files.readString(Path.of("../docs/operating/schema.md"));
 		Flyway flyway = flyway().schemas(page.split("`spring.flyway.schemas=", 2)[1].split("`", 2)[0].split(",", -1))
 			.load();
 		flyway.migrate();

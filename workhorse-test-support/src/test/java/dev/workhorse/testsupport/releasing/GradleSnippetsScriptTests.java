@@ -34,7 +34,7 @@ class GradleSnippetsScriptTests {
 	void createCheckout(@TempDir Path directory) throws IOException {
 		this.checkout = new Checkout(directory);
 		for (String path : List.of("pom.xml", ".ci/releasing", ".ci/application", "docs/getting-started.md",
-				"docs/testing.md", "docs/operating/flyway.md")) {
+				"docs/testing.md", "docs/operating/schema.md")) {
 			this.checkout.take(path);
 		}
 		this.checkout.writeScript("bin/gradle", GRADLE);
