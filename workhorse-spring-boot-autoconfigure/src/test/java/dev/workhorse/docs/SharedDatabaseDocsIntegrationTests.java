@@ -93,7 +93,7 @@ class SharedDatabaseDocsIntegrationTests {
 	void removalListsUnfinishedJobsAndLeavesNothingBehind() {
 		this.jdbc.execute("create table invoice (id bigint primary key)");
 		Long before = this.jdbc.queryForObject(COUNT_OBJECTS, Long.class);
-		String[] blocks = section("docs/operating/installation.md", "## Remove Workhorse").split("```(sql)?", -1);
+		String[] blocks = section("docs/operating/configuration.md", "## Remove Workhorse").split("```(sql)?", -1);
 		this.shopService.run((shop) -> {
 			enqueue(shop, "unhandled");
 			assertThat(this.jdbc.queryForMap(blocks[1])).containsEntry("type", "unhandled").containsEntry("count", 1L);

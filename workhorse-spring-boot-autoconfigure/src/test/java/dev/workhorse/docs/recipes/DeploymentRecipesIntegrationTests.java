@@ -60,7 +60,7 @@ class DeploymentRecipesIntegrationTests {
 
 	private static final SendMail MAIL = new SendMail(7, "confirmation");
 
-	private static final Recipe COMMAND = Recipe.of("command.md", "Run a one-off command");
+	private static final Recipe COMMAND = Recipe.of("configuration.md", "Run a one-off command");
 
 	@AutoClose
 	private static final OwnPostgresServer server = PostgresServer.startOwn();
@@ -194,9 +194,9 @@ class DeploymentRecipesIntegrationTests {
 		// in place of the page's first command, which needs a Maven project
 		ShopJar.writeLibrary(Queue.class, this.directory.resolve("target/workhorse/workhorse-core.jar"));
 		Files.createDirectories(this.directory.resolve("src/main/resources/db/migration"));
-		this.shop.run(Recipe.of("flyway.md", "1. Write the migration").blocks("bash").get(0).split("\n", 2)[1]);
+		this.shop.run(Recipe.of("schema.md", "1. Write the migration").blocks("bash").get(0).split("\n", 2)[1]);
 		this.shop.configure(this.database.jdbcUrl(),
-				Recipe.of("flyway.md", "2. Let Workhorse check the schema only").block("properties"));
+				Recipe.of("schema.md", "2. Let Workhorse check the schema only").block("properties"));
 		try (ChildJvm node = this.shop.startNode()) {
 			node.awaitLine("Successfully applied 1 migration");
 			ShopDatabase.await(this.client, waiting, JobState.SUCCEEDED);
@@ -209,7 +209,7 @@ class DeploymentRecipesIntegrationTests {
 		this.database.addClutter();
 		Recipe recipe = Recipe.of("database.md", "Give the worker its planner settings");
 		this.database.signIn("admin", "shop").execute(recipe.block("sql"));
-		String schema = Recipe.of("shared-database.md", "Run two services on one database").block("properties");
+		String schema = Recipe.of("database.md", "Run two services on one database").block("properties");
 		try (PgBouncer pooler = PgBouncer.inFrontOf(this.database.jdbcUrl(),
 				Map.of("shop", "secret", "shop_worker", "secret"))) {
 			this.shop.configure(pooler.jdbcUrl(), schema,

@@ -19,7 +19,7 @@ class CompanyRepositoryDocsTests {
 			.findFirst()
 			.orElseThrow()
 			.group();
-		assertThat(Checkout.ROOT.resolve("docs/operating/installation.md")).content().contains(command);
+		assertThat(Checkout.ROOT.resolve("docs/operating/configuration.md")).content().contains(command);
 	}
 
 }
