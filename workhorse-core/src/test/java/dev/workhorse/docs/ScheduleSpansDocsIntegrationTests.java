@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Checks the spans that {@code schedules.md} and {@code backup.md} promise after an
+ * Checks the spans that {@code schedules.md} and {@code retention.md} promise after an
  * operator has acted on a schedule. To a schedule, a restored backup looks like hours in
  * which no node was up.
  */
