@@ -66,7 +66,7 @@ class SpreadDocsIntegrationTests {
 
 	@BeforeAll
 	static void start() {
-		String page = Book.read(Book.root().resolve("docs/operating/spread.md"));
+		String page = Book.read(Book.root().resolve("docs/operating/scaling.md"));
 		context = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
 			.properties(TestJobStore.properties(main))
 			.properties(page.lines().filter((line) -> line.startsWith("jobs.")).toArray(String[]::new))
