@@ -23,7 +23,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /**
  * An application whose API takes bearer tokens, with its own provider and database. Its
- * chains and properties are those of {@code docs/operating/login.md}.
+ * chains and properties are those of {@code docs/operating/page.md}.
  */
 @NullMarked
 public final class TokenShop implements AutoCloseable {
@@ -70,7 +70,7 @@ public final class TokenShop implements AutoCloseable {
 	}
 
 	private String[] propertiesUnder(String heading) {
-		String section = Book.read(Book.root().resolve("docs/operating/login.md")).split("## " + heading, 2)[1];
+		String section = Book.read(Book.root().resolve("docs/operating/page.md")).split("## " + heading, 2)[1];
 		return section.split("```properties", 2)[1].split("```", 2)[0]
 			.replace("https://login.example.com", this.provider.issuer())
 			.replace("port=8081", "port=0")
