@@ -48,8 +48,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 
 /**
- * Reports errors to Sentry as {@code docs/operating/sentry.md} advises. The tests read
- * the reports after the application has stopped, so that none is still to come.
+ * Reports errors to Sentry as {@code docs/operating/observability.md} advises. The tests
+ * read the reports after the application has stopped, so that none is still to come.
  */
 @Tag(Kind.DOCS)
 class ErrorReportsDocsIntegrationTests {
