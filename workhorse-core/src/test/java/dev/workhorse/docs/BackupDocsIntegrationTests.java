@@ -47,8 +47,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Follows {@code docs/operating/retention.md}, and the search after a failover in
- * {@code failure-modes.md}. Tables are moved with {@code COPY}, as {@code pg_dump} moves
- * them, so the test needs no client of the server's version.
+ * {@code runbook.md}. Tables are moved with {@code COPY}, as {@code pg_dump} moves them,
+ * so the test needs no client of the server's version.
  */
 @Tag(Kind.DOCS)
 class BackupDocsIntegrationTests {

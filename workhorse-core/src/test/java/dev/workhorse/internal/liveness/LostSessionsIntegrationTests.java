@@ -136,7 +136,7 @@ class LostSessionsIntegrationTests {
 	@EnabledIf("dev.workhorse.testsupport.PgBouncer#isInstalled")
 	void socketTimeoutOfTheManualHelpsWhereNothingCanBeProved(boolean pooled) {
 		String parameters = "targetServerType=primary&socketTimeout=30&loginTimeout=10&connectTimeout=3";
-		assertThat(Docs.page("operating/failure-modes.md")).contains(parameters);
+		assertThat(Docs.page("operating/runbook.md")).contains(parameters);
 		String direct = this.proxy.jdbcUrl(database.database().jdbcUrl());
 		try (PgBouncer pooler = PgBouncer.inFrontOf(direct,
 				Map.of(database.database().username(), database.database().password()))) {

@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
- * The examples of {@code docs/operating/outages.md}, in a test without workers.
+ * The examples of {@code docs/operating/runbook.md}, in a test without workers.
  */
 @JdbcTest(properties = "workhorse.worker.queues.mail.pause-after-failures=20")
 @AutoConfigureWorkhorse(strict = true)

@@ -78,7 +78,7 @@ class OtherPoolsIntegrationTests {
 				(worker) -> assertThat(worker).isInstanceOf(BasicDataSource.class));
 	}
 
-	// The advice of docs/operating/failure-modes.md.
+	// The advice of docs/operating/runbook.md.
 	@ParameterizedTest
 	@ValueSource(classes = { org.apache.tomcat.jdbc.pool.DataSource.class, BasicDataSource.class })
 	void socketTimeoutFreesAHandlerWhoseServerHasVanished(Class<?> type) {
