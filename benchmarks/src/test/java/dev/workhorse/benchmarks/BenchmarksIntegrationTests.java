@@ -33,7 +33,7 @@ class BenchmarksIntegrationTests {
 
 	@Test
 	void writesItsReport(@TempDir Path directory) throws Exception {
-		Path report = directory.resolve("performance.md");
+		Path report = directory.resolve("RESULTS.md");
 		Benchmarks.run(Arguments.parse("--only", "requests,steady,keyed-events,drain,idle", "--warm-up", "0",
 				"--rounds", "1", "--millis", "30", "--scale", "0.01", "--report", report.toString()));
 		assertThat(report).content()
@@ -47,7 +47,7 @@ class BenchmarksIntegrationTests {
 
 	@Test
 	void comparesTheSystemsAtADistance(@TempDir Path directory) throws Exception {
-		Path report = directory.resolve("performance.md");
+		Path report = directory.resolve("RESULTS.md");
 		Benchmarks.run(Arguments.parse("--only", "distance", "--round-trip", "0.5", "--commit", "1", "--warm-up", "0",
 				"--rounds", "1", "--millis", "30", "--scale", "0.01", "--report", report.toString()));
 		assertThat(report).content()
@@ -142,7 +142,7 @@ class BenchmarksIntegrationTests {
 
 	@Test
 	void printsSingleCasesAndKeepsThemOutOfTheReport(@TempDir Path directory, CapturedOutput output) throws Exception {
-		Path report = directory.resolve("performance.md");
+		Path report = directory.resolve("RESULTS.md");
 		for (String[] run : new String[][] { { "fleet", "2,none,ordered" }, { "old-snapshot-limits", "rate-limit" },
 				{ "paused", "ordered" } }) {
 			Benchmarks.run(Arguments.parse("--only", run[0], "--case", run[1], "--statements", "20", "--warm-up", "1",

@@ -41,8 +41,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 /**
- * What each operation costs the database: the table in {@code docs/benchmarks.md} is what
- * is measured here, on a quiet server, where it does not depend on the machine.
+ * What each operation costs the database: the table in {@code benchmarks/RESULTS.md} is
+ * what is measured here, on a quiet server, where it does not depend on the machine.
  */
 @Tag(Kind.COST)
 class CostDocsIntegrationTests {
@@ -132,7 +132,7 @@ class CostDocsIntegrationTests {
 		String row = String.format(Locale.ROOT, "| %s | %s | %,d |", name,
 				(statements < 0.1) ? "%.3f".formatted(statements) : "%.0f".formatted(statements), wal);
 		Matcher documented = documented(name);
-		assertThat(documented).as("a row in docs/benchmarks.md, such as: %s", row).isNotNull();
+		assertThat(documented).as("a row in benchmarks/RESULTS.md, such as: %s", row).isNotNull();
 		assertThat(statements).as(row).isEqualTo(Double.parseDouble(documented.group(2)));
 		long bytes = Long.parseLong(documented.group(3).replace(",", ""));
 		// versions of PostgreSQL differ a little, as does where pages are split
@@ -166,7 +166,7 @@ class CostDocsIntegrationTests {
 	}
 
 	private static String page() {
-		String page = Docs.page("benchmarks.md");
+		String page = Docs.page("../benchmarks/RESULTS.md");
 		int start = page.indexOf("## Cost of an operation");
 		return page.substring(start, page.indexOf("\n## ", start + 1));
 	}

@@ -9,7 +9,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Finds the pages: the README and everything under {@code docs}.
+ * Finds the pages: those in the root, those of the benchmarks, and everything under
+ * {@code docs}.
  */
 final class Book {
 
@@ -31,7 +32,10 @@ final class Book {
 	}
 
 	static List<Path> pages() {
-		Stream<Path> top = Stream.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md").map(ROOT::resolve);
+		Stream<Path> top = Stream
+			.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "benchmarks/README.md",
+					"benchmarks/RESULTS.md")
+			.map(ROOT::resolve);
 		return Stream.concat(top, find("docs", ".md").stream()).toList();
 	}
 

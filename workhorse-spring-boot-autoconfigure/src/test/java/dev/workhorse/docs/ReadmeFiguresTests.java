@@ -20,7 +20,7 @@ class ReadmeFiguresTests {
 	@ParameterizedTest
 	@CsvSource({ "Workhorse, 1", "JobRunr, 2", "DBOS, 3", "db-scheduler, 4" })
 	void cpuAndWalWithADayOfJobsAreThoseOfTheBenchmark(String system, int column) {
-		String benchmarks = Book.read(Book.root().resolve("docs/benchmarks.md"));
+		String benchmarks = Book.read(Book.root().resolve("benchmarks/RESULTS.md"));
 		List<String> measured = row(benchmarks.substring(benchmarks.indexOf("<!-- benchmark: day -->")),
 				"| " + system + " |");
 		String readme = Book.read(Book.root().resolve("README.md"));
