@@ -39,14 +39,12 @@ class InvoiceServiceIntegrationTests {
 		this.jdbc.update("insert into invoice values (1, 'new')");
 	}
 
-	// tag::crash[]
-	@CrashTest // instead of @Test
+	@CrashTest
 	void approvedInvoiceIsCaptured() {
 		this.invoices.approve(1);
 		this.jobs.runDue();
 		assertThat(stateOf(1)).isEqualTo("captured");
 	}
-	// end::crash[]
 
 	@Test
 	void noRepeatUndoesTheCapture() {
@@ -66,9 +64,7 @@ class InvoiceServiceIntegrationTests {
 	void lastChangeWins(@Autowired Conductor conductor) {
 		long productId = 7;
 		for (String product : List.of("old name", "new name")) {
-			// tag::latest[]
 			conductor.invoke("product.index", product, InvokeOptions.latest("product:" + productId));
-			// end::latest[]
 		}
 		assertThat(this.jobs).hasEnqueued("product.index").once().withPayload("new name");
 	}
