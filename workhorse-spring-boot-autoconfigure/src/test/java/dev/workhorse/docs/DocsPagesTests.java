@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,8 +18,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Holds the pages together: links lead somewhere, and every page is listed in the table
- * of contents or, if it is for contributors, in their guide.
+ * Holds the pages together: links lead somewhere, even those in messages and alerts, and
+ * every page is listed in the table of contents or, if it is for contributors, in their
+ * guide.
  */
 class DocsPagesTests {
 
@@ -27,6 +29,10 @@ class DocsPagesTests {
 	private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```|`[^`\\n]*`");
 
 	private static final Pattern PACKAGE = Pattern.compile("(?m)^\\| `(dev\\.workhorse[a-z.]*)` \\| (.*) \\|$");
+
+	private static final Pattern ADDRESS = Pattern.compile("docs/[\\w/-]+\\.md(#[\\w-]+)?");
+
+	private static final Pattern QUOTED_HEADING = Pattern.compile("[“\"]([^“”\"]+)[”\"] in the manual's page (\\w+)");
 
 	private static final String CONTENTS = "docs/README.md";
 
@@ -79,6 +85,47 @@ class DocsPagesTests {
 	}
 
 	@Test
+	void addressesInTheProductLeadToPagesAndHeadings() {
+		assertThat(mentionsInProduct(ADDRESS)).isNotEmpty()
+			.filteredOn((mention) -> !leadsSomewhere(Book.root().resolve("README.md"), mention.match().group()))
+			.isEmpty();
+	}
+
+	@Test
+	void headingsThatMessagesQuoteExist() {
+		assertThat(mentionsInProduct(QUOTED_HEADING)).isNotEmpty()
+			.filteredOn((mention) -> !hasHeading(mention.match().group(2), mention.match().group(1)))
+			.isEmpty();
+	}
+
+	private static boolean hasHeading(String pageTitle, String heading) {
+		return Book.pages()
+			.stream()
+			.map(Book::read)
+			.filter((page) -> page.startsWith("# " + pageTitle))
+			.flatMap(String::lines)
+			.anyMatch((line) -> line.matches("#+ " + Pattern.quote(heading)));
+	}
+
+	/**
+	 * Search the main sources, which include the page's scripts, and the alerts.
+	 */
+	private static List<Mention> mentionsInProduct(Pattern pattern) {
+		Stream<Path> sources = MODULES.stream()
+			.flatMap((module) -> Book.find(module + "/src/main", "").stream())
+			.filter((file) -> file.toString().matches(".*\\.(java|js|html|json|properties|sql)"));
+		return Stream.concat(sources, Stream.of(Book.root().resolve("docs/operating/alerts.yml")))
+			.flatMap((file) -> pattern.matcher(withJoinedLiterals(Book.read(file)))
+				.results()
+				.map((match) -> new Mention(file, match)))
+			.toList();
+	}
+
+	private static String withJoinedLiterals(String source) {
+		return source.replaceAll("\"\\s+\\+ \"", "").replace("\\\"", "\"");
+	}
+
+	@Test
 	void everyPageIsListedForItsReaders() {
 		List<String> pages = Book.find("docs", ".md").stream().map(Book::name).toList();
 		assertThat(pages).filteredOn((page) -> !page.equals(CONTENTS))
@@ -106,6 +153,15 @@ class DocsPagesTests {
 				.allSatisfy((type) -> assertThat(MODULES).anyMatch((module) -> Files
 					.exists(Book.root().resolve(module).resolve(directory).resolve(type + ".java"))));
 		});
+	}
+
+	private record Mention(Path file, MatchResult match) {
+
+		@Override
+		public String toString() {
+			return Book.name(this.file) + ": " + this.match.group();
+		}
+
 	}
 
 }
