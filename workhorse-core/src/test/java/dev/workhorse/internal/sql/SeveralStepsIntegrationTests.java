@@ -22,6 +22,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.StatementCounter;
@@ -55,7 +56,7 @@ class SeveralStepsIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "prepareThreshold=-1", "prepareThreshold=0", "prepareThreshold=5",
 			"preferQueryMode=simple", "prepareThreshold=-1&autosave=always" })
-	void keysComeBackAndJobsAreRedrivenWith(String settings) throws Exception {
+	void keysComeBackJobsAreRedrivenAndClaimsStoreResultsWith(String settings) throws Exception {
 		String type = database.unique("index");
 		try (HikariDataSource pool = pool(settings)) {
 			StatementCounter counter = StatementCounter.on(pool);
@@ -64,6 +65,8 @@ class SeveralStepsIntegrationTests {
 				.handler(HandlerDefinition.of(type, String.class, (payload, job) -> {
 					throw new PermanentFailureException("declined");
 				}))
+				.handler(HandlerDefinition.of("tick", String.class, (payload, job) -> payload))
+				.workOn(type, 1)
 				.manual()
 				.build();
 			node.start();
@@ -85,6 +88,7 @@ class SeveralStepsIntegrationTests {
 				assertThat(node.conductor().invoke(type, "retained", InvokeOptions.dedupeKey("product")))
 					.isEqualTo(job);
 				failAndRedriveOccurrence(node, type);
+				storeResultWithClaim(node, type);
 			}
 			node.stop(Duration.ZERO);
 			assertThat(statementsOfSeveralSteps()).isNotEmpty()
@@ -133,6 +137,15 @@ class SeveralStepsIntegrationTests {
 		UUID dead = node.runNext().orElseThrow().jobId();
 		UUID redriven = node.jobs().redrive(dead, dead.toString(), audit).jobId();
 		assertThat(node.runNext().orElseThrow().jobId()).isEqualTo(redriven);
+	}
+
+	private static void storeResultWithClaim(Workhorse node, String queue) {
+		UUID job = node.queue().enqueue("tick", "done", EnqueueOptions.defaults().queue(queue));
+		Loops loops = Loops.of(node);
+		loops.queue(queue).claim(1).forEach(loops.parts().runner()::run);
+		assertThat(loops.claim(queue)).isEmpty();
+		assertThat(node.workflows().await(job, String.class, Duration.ofMillis(1))).isEqualTo("done");
+		loops.recordResults();
 	}
 
 	private static List<SqlStatement> statementsOfSeveralSteps() throws IOException {
