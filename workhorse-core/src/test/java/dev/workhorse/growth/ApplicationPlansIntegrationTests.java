@@ -187,7 +187,7 @@ class ApplicationPlansIntegrationTests {
 		if (payload.equals("parent")) {
 			job.checkpoint("price", Integer.class, () -> 1);
 			job.progress("priced");
-			job.invokeChild("child", "work", "", ChildOptions.defaults().cancelWithParent());
+			job.invokeChild("child", "work", "", ChildOptions.defaults().cancelWithParent().concurrencyKey("k"));
 			job.awaitChild("child", String.class);
 			job.awaitSignal("go", String.class, HOUR);
 		}

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param child the child's name, id and outcome; the outcome is {@code purged} if the job
  * was removed
  * @param live whether the child has not ended yet
+ * @param hasKey whether it is live and has a concurrency key
  * @param result its result as JSON text
  * @param resultBytes the size of its result, even if that was not loaded
  * @param lost the member that its result has lost, {@code null} for none
@@ -31,15 +32,15 @@ import org.jspecify.annotations.Nullable;
  * @param until when the earlier wait times out, {@code null} for no limit
  * @param late whether the child did not end before the timeout
  */
-record AwaitedChild(Child child, boolean live, @Nullable String result, long resultBytes, @Nullable String lost,
-		boolean awaited, @Nullable Instant until, boolean late) {
+record AwaitedChild(Child child, boolean live, boolean hasKey, @Nullable String result, long resultBytes,
+		@Nullable String lost, boolean awaited, @Nullable Instant until, boolean late) {
 
 	static AwaitedChild read(ResultSet row, int index) throws SQLException {
 		Child child = new Child(row.getString("name"), row.getObject("child_id", UUID.class), row.getString("state"),
 				row.getString("error_type"), row.getString("error_message"));
-		return new AwaitedChild(child, row.getBoolean("live"), row.getString("result"), row.getLong("result_bytes"),
-				row.getString("lost"), row.getBoolean("awaited"), SqlValues.instantOrNull(row, "until"),
-				row.getBoolean("late"));
+		return new AwaitedChild(child, row.getBoolean("live"), row.getBoolean("has_key"), row.getString("result"),
+				row.getLong("result_bytes"), row.getString("lost"), row.getBoolean("awaited"),
+				SqlValues.instantOrNull(row, "until"), row.getBoolean("late"));
 	}
 
 	boolean isErased() {

@@ -53,8 +53,8 @@ final class FailedChildren {
 		}
 		String json = Objects.requireNonNull(this.steps.loadValue(stored));
 		String errorType = JsonText.read(json).path("errorType").textValue();
-		return new AwaitedChild(new Child(child.name(), child.jobId(), FAILED, errorType, null), false, null, 0, null,
-				true, null, false);
+		return new AwaitedChild(new Child(child.name(), child.jobId(), FAILED, errorType, null), false, false, null, 0,
+				null, true, null, false);
 	}
 
 	private String nextRow(Child child) {

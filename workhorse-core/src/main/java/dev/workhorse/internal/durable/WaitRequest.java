@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -69,6 +71,14 @@ public record WaitRequest(StepKind kind, List<WaitStep> steps, WaitTime time, @N
 	 */
 	public String name() {
 		return this.steps.get(0).name();
+	}
+
+	/**
+	 * The children that the steps wait for.
+	 * @return their ids, none for another kind of step
+	 */
+	public Set<UUID> children() {
+		return this.steps.stream().map(WaitStep::child).filter(Objects::nonNull).collect(Collectors.toSet());
 	}
 
 	/**

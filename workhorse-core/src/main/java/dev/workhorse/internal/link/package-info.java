@@ -3,8 +3,9 @@
  * jobs (its prerequisites).
  * <p>
  * A blocked dependent has {@code after_id = job_id}, so only the SQL function
- * {@code check_each_waiter} unblocks it. That function reads the links that it has not
- * checked yet, and flags the last unfinished prerequisite as {@code watched}. When a
+ * {@code check_each_waiter} unblocks it, or for a plain link of a chain
+ * {@code record-prerequisite-successes.sql}. That function reads the links that it has
+ * not checked yet, and flags the last unfinished prerequisite as {@code watched}. When a
  * watched job ends and its {@code job_run} row is deleted, a trigger inserts a
  * {@code link_notice} row, which causes the next check. Before it unblocks, fails or
  * cancels a dependent, the function rereads all unsuccessful prerequisites, because they

@@ -9,7 +9,7 @@ select
     when job_outcome.state = 'succeeded' and job_outcome.error_type = 'erased' then 'erased'
     else coalesce(job_outcome.state, job_run.state, 'purged')
   end as state,
-  job_run.job_id is not null as live,
+  job_run.job_id is not null as live, job_run.concurrency_key is not null as has_key,
   result.bytes as result_bytes,
   case
     when result.bytes <= :short_bytes or sum(result.bytes) over (order by given.ord) - result.bytes < :max_bytes

@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.operations.query.OpenWorkflows;
 import dev.workhorse.internal.sql.SchemaJdbc;
@@ -103,7 +105,58 @@ class LinkCostIntegrationTests extends AbstractLinkTests {
 	}
 
 	@Test
-	void linkOfAChainTakesThreeStatements() {
+	void dependentIsEnqueuedWithOneStatement() {
+		UUID first = enqueue("first", LATER);
+		StatementCounter counter = database.countStatements();
+		Workhorse caller = Workhorse.builder(counter.dataSource()).build();
+		caller.queue().enqueue("work", "connects", NOW.after(first));
+		counter.reset();
+		caller.queue().enqueue("work", "next", NOW.after(first));
+		assertThat(counter.statements() + counter.commits()).isOne();
+	}
+
+	// The parent is claimed, reads its steps and children, starts the next child, reads
+	// its
+	// state and is suspended. That child is claimed, and its success resumes the parent.
+	@Test
+	void awaitedChildTakesEightStatementsAndNoPoll() {
+		int children = 20;
+		StatementCounter counter = database.countStatements();
+		Workhorse worker = Workhorse.builder(counter.dataSource())
+			.manual()
+			.lease(Duration.ofHours(1))
+			.handler(HandlerDefinition.of("work", String.class, (payload, job) -> payload))
+			.handler(HandlerDefinition.of("loop", String.class, (payload, job) -> {
+				for (int i = 0; i < children; i++) {
+					job.invokeChild("child-" + i, "work", payload);
+					job.awaitChild("child-" + i, String.class);
+				}
+				return null;
+			}))
+			.build();
+		worker.start();
+		try {
+			this.queue.enqueue("loop", "");
+			IntStream.range(0, 10).forEach((run) -> worker.runNext().orElseThrow());
+			counter.reset();
+			worker.runNext().orElseThrow();
+			worker.runNext().orElseThrow();
+			int ofRuns = counter.statements() + counter.commits();
+			assertThat(database.count("job_run where type = 'loop' and state = 'ready'")).isOne();
+			this.jobs.pause("default", AUDIT);
+			counter.reset();
+			assertThat(worker.runNext()).isEmpty();
+			// A manual run also polls and searches. One without a job shows that cost.
+			int ofPoll = counter.statements() + counter.commits();
+			assertThat(ofRuns - 2 * ofPoll).isEqualTo(8);
+		}
+		finally {
+			worker.stop(Duration.ZERO);
+		}
+	}
+
+	@Test
+	void linkOfAChainTakesTwoStatements() {
 		int links = 100;
 		UUID first = enqueue("first", LATER);
 		UUID last = first;
@@ -124,7 +177,7 @@ class LinkCostIntegrationTests extends AbstractLinkTests {
 			loops.parts().dispatchers().get("default").wake();
 			Polling.await("the chain").until(() -> this.ran.size() > links);
 			// the first job, and a few statements with which the other loops start
-			assertThat(counter.statements()).isBetween(3 * links, 3 * links + 12);
+			assertThat(counter.statements()).isBetween(2 * links, 2 * links + 12);
 		}
 		finally {
 			worker.stop(Duration.ZERO);

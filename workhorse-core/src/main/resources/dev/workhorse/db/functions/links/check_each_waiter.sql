@@ -1,6 +1,7 @@
 -- Checks the prerequisites of the given dependents in order, and returns a verdict for each: whether it keeps waiting,
 -- is released to run, fails or is cancelled (see check_waiter). A dependent is a job that waits for other jobs, or the
--- callback of a group, and has a row in job_waiter. Every release of a dependent goes through this function.
+-- callback of a group, and has a row in job_waiter. Every release of a dependent goes through this function,
+-- except that of a plain link of a chain in record-prerequisite-successes.sql.
 -- The function reads at most max_links rows of job_link in total. The remaining dependents get the verdict "reading",
 -- which means that they must be checked again.
 -- The caller has the advisory lock for dependency checks, and has locked the job_waiter rows. Indexes: job_pk,

@@ -1,5 +1,5 @@
 -- Requests a wake-up for the parents of child jobs whose results the same transaction records. The worker knows the
--- parents' ids from the claim, so the statements that record results need not look them up.
+-- parents' ids from the claim, so record-results.sql need not look them up.
 -- Locks: none.
 insert into workhorse.follow_up (job_id, kind)
 select parent.id, 'wake'

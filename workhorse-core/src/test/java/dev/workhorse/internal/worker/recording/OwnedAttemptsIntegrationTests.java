@@ -81,6 +81,15 @@ class OwnedAttemptsIntegrationTests extends AbstractPartsTests {
 		assertThat(this.told).containsExactly(news);
 	}
 
+	@Test
+	void promoterDoesNotHurryForAParentWhoseAttemptThisNodeHasYetToRecord() {
+		Attempt parent = attempt();
+		UUID child = job();
+		setJob(child, "parent_id = ?", parent.jobId());
+		record(attempt(child), "succeeded");
+		assertThat(this.told).containsExactly("scheduled PT0.2S");
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "a, true, freed a", ", true, ready q", ", false, " })
 	void endOfALimitedJobWakesItsQueueIfItBlockedOthers(String key, boolean blocksOthers, String news) {
