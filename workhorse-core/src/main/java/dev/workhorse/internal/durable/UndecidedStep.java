@@ -1,5 +1,8 @@
 package dev.workhorse.internal.durable;
 
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,10 +22,20 @@ final class UndecidedStep {
 		this.halts = halts;
 	}
 
-	void onThrown(String name, RuntimeException error) {
-		if (this.error == null) {
-			this.name = name;
-			this.error = error;
+	/**
+	 * Take a step, and remember it if it throws without having failed.
+	 * @param leavesUndecided tells such an exception from the step's answer
+	 */
+	<T extends @Nullable Object> T take(String name, Supplier<T> step, Predicate<RuntimeException> leavesUndecided) {
+		try {
+			return step.get();
+		}
+		catch (RuntimeException ex) {
+			if (this.error == null && leavesUndecided.test(ex)) {
+				this.name = name;
+				this.error = ex;
+			}
+			throw ex;
 		}
 	}
 
