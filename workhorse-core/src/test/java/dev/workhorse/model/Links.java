@@ -6,6 +6,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.operations.JobState;
 import dev.workhorse.workflow.LinkedJob;
 import dev.workhorse.workflow.Workflows;
 
@@ -47,6 +48,17 @@ final class Links {
 					|| job.prerequisites.stream().map(Links::target).noneMatch(Job::isLive)));
 			due.forEach((job) -> decide(world, job));
 			changed = !due.isEmpty();
+		}
+	}
+
+	/** The commit of a success may release a plain link of a chain. */
+	static void onResultsRecorded(World world) {
+		List<Job> links = world.jobs((job) -> job.isHeld() && job.prerequisites.size() == 1
+				&& job.options.group() == null && target(job.prerequisites.get(0)).state == Job.State.SUCCEEDED);
+		for (Job job : links) {
+			if (world.api().jobs().find(job.id).orElseThrow().state() != JobState.WAITING) {
+				decide(world, job);
+			}
 		}
 	}
 

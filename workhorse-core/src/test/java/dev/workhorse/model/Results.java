@@ -20,6 +20,7 @@ final class Results {
 				world.claims.remove(claim);
 			}
 		}
+		Links.onResultsRecorded(world);
 	}
 
 	/** A claim may have stored successes. If so, let the recorder store the rest. */
