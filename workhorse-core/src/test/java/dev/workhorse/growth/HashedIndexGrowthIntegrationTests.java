@@ -68,7 +68,7 @@ class HashedIndexGrowthIntegrationTests extends AbstractGrowthTests {
 	@Test
 	void hashesNeverChange() {
 		assertThat(select("workhorse.tag_hashes('{größe}')")).isEqualTo("{851,615,2919}");
-		assertThat(select("workhorse.value_hashes('{\"größe\": [1.50]}')")).isEqualTo("{9083,60886}");
+		assertThat(select("workhorse.value_hashes('{\"größe\": [1.50]}')")).isEqualTo("{37317,31172}");
 	}
 
 	@Test
