@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 import javax.sql.DataSource;
@@ -23,6 +24,8 @@ final class AwaitCase {
 
 	private static final Duration PATIENCE = Duration.ofMinutes(1);
 
+	private final AtomicLong numbers = new AtomicLong();
+
 	private final Workhorse node;
 
 	private final Orders orders;
@@ -30,7 +33,9 @@ final class AwaitCase {
 	private final boolean inTransaction;
 
 	AwaitCase(DataSource pool, DataSource workerPool, boolean inTransaction) {
-		new JdbcTemplate(pool).execute(Orders.CREATE);
+		JdbcTemplate jdbc = new JdbcTemplate(pool);
+		jdbc.execute(Orders.CREATE);
+		jdbc.execute("truncate orders");
 		this.orders = new Orders(pool, Workhorse.transactionListener());
 		this.inTransaction = inTransaction;
 		this.node = Workhorse.builder(pool)
@@ -56,8 +61,8 @@ final class AwaitCase {
 
 	private void call(int callers, int jobsOfEach) {
 		Runnable caller = () -> {
-			for (int number = 0; number < jobsOfEach; number++) {
-				this.node.workflows().await(enqueue(number), Long.class, PATIENCE);
+			for (int i = 0; i < jobsOfEach; i++) {
+				this.node.workflows().await(enqueue(this.numbers.incrementAndGet()), Long.class, PATIENCE);
 			}
 		};
 		List<CompletableFuture<Void>> calls = Stream
@@ -67,7 +72,7 @@ final class AwaitCase {
 		calls.forEach(CompletableFuture::join);
 	}
 
-	private UUID enqueue(int number) {
+	private UUID enqueue(long number) {
 		CompletableFuture<UUID> job = new CompletableFuture<>();
 		Runnable request = () -> job.complete(
 				this.node.queue().enqueue(WorkhorseContender.TYPE, Payload.small(number), EnqueueOptions.defaults()));
