@@ -137,10 +137,10 @@ class LinkCostIntegrationTests extends AbstractLinkTests {
 		worker.start();
 		try {
 			this.queue.enqueue("loop", "");
-			IntStream.range(0, 10).forEach((run) -> worker.runNext().orElseThrow());
+			IntStream.range(0, 10).forEach((run) -> assertThat(worker.runNext()).isPresent());
 			counter.reset();
-			worker.runNext().orElseThrow();
-			worker.runNext().orElseThrow();
+			assertThat(worker.runNext()).isPresent();
+			assertThat(worker.runNext()).isPresent();
 			int ofRuns = counter.statements() + counter.commits();
 			assertThat(database.count("job_run where type = 'loop' and state = 'ready'")).isOne();
 			this.jobs.pause("default", AUDIT);

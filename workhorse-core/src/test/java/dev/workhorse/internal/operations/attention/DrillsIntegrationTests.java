@@ -156,7 +156,8 @@ class DrillsIntegrationTests extends AbstractFleetTests {
 				Arguments.of(JobPromoter.class, "delayed", "stalled"),
 				Arguments.of(EventDispatcher.class, "event", "stalled"),
 				Arguments.of(RecurringDispatcher.class, "cron", "recurring"),
-				Arguments.of(ResultRecorder.class, "job", "hanging"), Arguments.of(Heartbeat.class, "job", "works"));
+				// A claim can store the success of a plain job, but not that of a child.
+				Arguments.of(ResultRecorder.class, "child", "hanging"), Arguments.of(Heartbeat.class, "job", "works"));
 	}
 
 	private void drill(String drill, Duration time) {
