@@ -38,9 +38,9 @@ class BenchmarksIntegrationTests {
 				"--rounds", "1", "--millis", "30", "--scale", "0.01", "--report", report.toString()));
 		assertThat(report).content()
 			.contains("<!-- benchmark: requests -->", "| new key | 16 | JobRunr |", "| repeat | 16 | DBOS |",
-					"of db-scheduler", "| in a transaction | Workhorse |", "| in a transaction | DBOS |",
-					"| after the commit | JobRunr |", "| alone | db-scheduler |", "without a warm-up", ", JobRunr ",
-					"| `whileUnfinished` |", "| with 100 keys |", "<!-- benchmark: drain -->",
+					"of db-scheduler", "| in a transaction | 200 | Workhorse |", "| in a transaction | 50 | DBOS |",
+					"| after the commit | 200 | JobRunr |", "| alone | 50 | db-scheduler |", "without a warm-up",
+					", JobRunr ", "| `whileUnfinished` |", "| with 100 keys |", "<!-- benchmark: drain -->",
 					"<!-- benchmark: idle -->", "| retries |");
 		assertThat(directory.resolve("images/performance-drain.svg")).exists();
 	}

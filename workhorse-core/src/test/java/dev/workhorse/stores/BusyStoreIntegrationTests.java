@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.wakeup.SteadyFlow;
 import dev.workhorse.runtime.JobStore;
@@ -61,15 +62,21 @@ class BusyStoreIntegrationTests {
 		startWorker(sharedSlots);
 		Workhorse web = start(this.tenants.builder().workerEnabled(false).build());
 		List<String> sent = new ArrayList<>();
-		SteadyFlow.send((job) -> {
-			sent.add(enqueue(web, "busy", job));
-			if (job % 10 == 0) {
-				sent.add(enqueue(web, "quiet", job));
-			}
-		}, () -> !readsOfRotations().isEmpty());
+		// A worker reads the rotation of a busy queue anew for each of these flows.
+		for (int flow = 0; flow < 5; flow++) {
+			NodeClock.advance(Duration.ofSeconds(3));
+			long earlierReads = readsOfRotation("busy");
+			SteadyFlow.send((job) -> {
+				sent.add(enqueue(web, "busy", sent.size()));
+				if (job % 10 == 0) {
+					sent.add(enqueue(web, "quiet", sent.size()));
+				}
+			}, () -> readsOfRotation("busy") > earlierReads);
+		}
 		Polling.await("all jobs").atMost(PATIENCE).until(() -> this.ran.size() >= sent.size());
 		assertThat(this.ran).containsExactlyInAnyOrderElementsOf(sent);
-		assertThat(readsOfRotations()).allMatch((sql) -> sql.contains("busy.worker"));
+		assertThat(readsOfRotation("quiet")).as("one read for each worker that lost a job to the other")
+			.isLessThanOrEqualTo(2);
 	}
 
 	private void startWorker(int slots) {
@@ -96,8 +103,11 @@ class BusyStoreIntegrationTests {
 		return store + " " + job;
 	}
 
-	private List<String> readsOfRotations() {
-		return this.counter.sql().stream().filter((sql) -> sql.contains("count(*) as others")).toList();
+	private long readsOfRotation(String store) {
+		return this.counter.sql()
+			.stream()
+			.filter((sql) -> sql.contains("count(*) as others") && sql.contains(store + ".worker"))
+			.count();
 	}
 
 }
