@@ -12,20 +12,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The README shows both costs of the benchmark {@code day}, as they were measured.
+ * The README shows the costs of the benchmark {@code steady}, as they were measured.
  */
 @NullMarked
 class ReadmeFiguresTests {
 
 	@ParameterizedTest
 	@CsvSource({ "Workhorse, 1", "JobRunr, 2", "DBOS, 3", "db-scheduler, 4" })
-	void cpuAndWalWithADayOfJobsAreThoseOfTheBenchmark(String system, int column) {
-		String benchmarks = Book.read(Book.root().resolve("benchmarks/RESULTS.md"));
-		List<String> measured = row(benchmarks.substring(benchmarks.indexOf("<!-- benchmark: day -->")),
-				"| " + system + " |");
+	void cpuAtBothRatesIsThatOfTheBenchmark(String system, int column) {
 		String readme = Book.read(Book.root().resolve("README.md"));
-		assertThat(row(readme, "with a day of jobs stored").get(column)).isEqualTo(thousands(measured.get(1)) + " ms");
-		assertThat(row(readme, "| WAL").get(column)).isEqualTo(thousands(measured.get(4)) + " kB");
+		assertThat(row(readme, "database CPU for a job").get(column)).isEqualTo(measuredCpu(system, 200));
+		assertThat(row(readme, "at 50 a second").get(column)).isEqualTo(measuredCpu(system, 50));
+	}
+
+	private static String measuredCpu(String system, int jobsASecond) {
+		String benchmarks = Book.read(Book.root().resolve("benchmarks/RESULTS.md"));
+		String cell = row(benchmarks, "| %d | %s |".formatted(jobsASecond, system)).get(3);
+		return thousands(cell.substring(0, cell.indexOf(' '))) + " ms";
 	}
 
 	private static List<String> row(String page, String text) {
