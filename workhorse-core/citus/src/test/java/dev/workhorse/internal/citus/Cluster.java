@@ -2,6 +2,7 @@ package dev.workhorse.internal.citus;
 
 import java.util.List;
 
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
 import dev.workhorse.testsupport.TestDatabase;
 
@@ -78,7 +79,11 @@ final class Cluster implements AutoCloseable {
 	 */
 	void move(String schema, String mode) {
 		Node target = this.nodes.get(owner(schema).equals(this.nodes.get(1)) ? 2 : 1);
-		this.coordinator.execute("call citus_cleanup_orphaned_resources()");
+		// The call skips the shards that Citus is already dropping in the background.
+		Polling.await("the clean-up after the last move").until(() -> {
+			this.coordinator.execute("call citus_cleanup_orphaned_resources()");
+			return this.coordinator.queryForList("select 1 from pg_dist_cleanup").isEmpty();
+		});
 		this.coordinator.execute("set lock_timeout = '5s'; select citus_schema_move('%s', '%s', %d, '%s')"
 			.formatted(schema, target.host(), target.port(), mode));
 		assertThat(owner(schema)).isEqualTo(target);
