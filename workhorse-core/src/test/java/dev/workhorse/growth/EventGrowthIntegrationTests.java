@@ -90,6 +90,19 @@ class EventGrowthIntegrationTests extends AbstractGrowthTests {
 	}
 
 	@Test
+	void waitForAnIdBesideALongArrayReadsOnlyItsEvent() {
+		assertFlat("blocks for a wait among events with long arrays", 2_000, (size) -> {
+			sql("""
+					insert into workhorse.event (id, name, payload, emitted_at, dispatched_at)
+					select gen_random_uuid(), 'paid', jsonb_build_object('order', n, 'lines', array_fill(1, '{20}')),
+					  now() + n * interval '1 ms', now()
+					from generate_series(1, ?) as n""", size);
+			sql("vacuum (analyze) workhorse.event");
+			return blocks(() -> assertThat(firstEvent("{\"/order\": 1000, \"/lines/0\": 1}")).isNotNull());
+		});
+	}
+
+	@Test
 	void waitThatMatchesMostEventsReadsOnlyTheFirstOnes() {
 		assertFlat("blocks for a wait among matching events", 1_000, (size) -> {
 			sql("insert into workhorse.event (id, name, payload, emitted_at) values (gen_random_uuid(), 'paid', '{}', now())");

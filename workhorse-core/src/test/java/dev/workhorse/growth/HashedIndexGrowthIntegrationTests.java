@@ -44,13 +44,20 @@ class HashedIndexGrowthIntegrationTests extends AbstractGrowthTests {
 			for (int done = 0; done < values; done += VALUES_PER_ROUND) {
 				sql("""
 						insert into workhorse.event (id, name, payload, emitted_at, dispatched_at)
-						select gen_random_uuid(), 'paid', jsonb_agg(n), now(), now()
+						select gen_random_uuid(), 'paid', jsonb_object_agg(n, n), now(), now()
 						from generate_series(?, ?) as n
 						group by n / 1000""", done, done + VALUES_PER_ROUND - 1);
 				removeAll("event", "event_payload_idx");
 			}
 			return blocksOf("event_payload_idx");
 		});
+	}
+
+	@Test
+	void longArrayHasTheHashesOfOneValue() {
+		String hashes = "cardinality(workhorse.value_hashes((select jsonb_agg(n) from generate_series(1, %d) as n)))";
+		assertThat(select(hashes.formatted(16))).isEqualTo("32");
+		assertThat(select(hashes.formatted(17))).isEqualTo("2");
 	}
 
 	@Test
@@ -69,6 +76,8 @@ class HashedIndexGrowthIntegrationTests extends AbstractGrowthTests {
 	void hashesNeverChange() {
 		assertThat(select("workhorse.tag_hashes('{größe}')")).isEqualTo("{851,615,2919}");
 		assertThat(select("workhorse.value_hashes('{\"größe\": [1.50]}')")).isEqualTo("{37317,31172}");
+		assertThat(select("workhorse.value_hashes(to_jsonb(array_fill(1, '{17}')))"))
+			.isEqualTo(select("workhorse.value_hashes('[null]')"));
 	}
 
 	@Test

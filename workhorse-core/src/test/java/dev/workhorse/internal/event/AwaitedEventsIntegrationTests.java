@@ -1,5 +1,6 @@
 package dev.workhorse.internal.event;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -70,12 +71,31 @@ class AwaitedEventsIntegrationTests extends AbstractStatementTests {
 		assertThat(awaiting(payload)).containsExactly(job);
 	}
 
+	/** The index has the values of an array only up to 16 elements. */
+	@ParameterizedTest
+	@CsvSource(delimiter = '|',
+			value = { "{\"/0\": 1} | [1, %s]", "{\"/a/-1\": 1} | {\"a\": [%s, 1]}",
+					"{\"/a/0\": null} | {\"a\": [null, %s]}", "{\"/a/0/b\": 1} | {\"a\": [{\"b\": 1}, %s]}",
+					"{\"/a/0/0\": 1} | {\"a\": [[1], %s]}", "{\"/a/0/0\": 1} | {\"a\": [[1, %s]]}",
+					"{\"/a/0/0\": 1} | {\"a\": [{\"0\": 1}, %s]}", "{\"/a/0\": {}} | {\"a\": [{}, %s]}",
+					"{\"/a/0\": 1, \"/a/1\": 0, \"/id\": 2} | {\"a\": [1, %s], \"id\": 2}",
+					"{\"/a\": [1, %s]} | {\"a\": [1, %s]}" })
+	void waitFindsAValueInAnArrayOfAnyLength(String filter, String payload) {
+		others(8);
+		int emittedAt = -5;
+		for (int otherElements : List.of(1, 15, 16, 200)) {
+			String zeros = String.join(", ", Collections.nCopies(otherElements, "0"));
+			UUID earliest = event("paid", payload.formatted(zeros), emittedAt--, true);
+			assertThat(firstEvent(job(), filter.replace("%s", zeros))).isEqualTo(earliest);
+		}
+	}
+
 	@Test
 	void manyAmbiguousPointersMakeFewPatterns() {
 		String filter = IntStream.range(0, 8)
 			.mapToObj("\"/m%d/0\": 1"::formatted)
 			.collect(Collectors.joining(",", "{", "}"));
-		assertThat(select("select cardinality(workhorse.filter_patterns(?, 1))", filter).value()).isEqualTo(32);
+		assertThat(select("select cardinality(workhorse.filter_patterns(?, 1))", filter).value()).isEqualTo(27);
 	}
 
 	@Test

@@ -1,6 +1,7 @@
 -- Converts an event filter, which maps JSON pointers to values, into JSON documents for an index search with the @>
--- operator. Every matching payload contains at least one of these documents. There can be several, because a number in
--- a pointer names either an object member or an array element. Call the function with depth 1.
+-- operator. Every matching payload contains at least one of these documents, and has all its value_hashes. There can be
+-- several, because a number in a pointer names a member of an object, or an element of a short or a long array. Call
+-- the function with depth 1.
 -- A condition that several forms meet (see matches) is left out.
 -- Locks nothing.
 -- This is a stored function because it is recursive.
@@ -9,6 +10,8 @@ language plpgsql immutable
 as $$
 declare
   max_patterns constant integer := 32;
+  -- The longest array whose elements value_hashes reads. A filter has fewer pointers than that.
+  max_elements constant integer := 16;
   objects jsonb[] := array['{}'];
   arrays jsonb[] := array['[]'];
   branch record;
@@ -35,6 +38,14 @@ begin
       where branch.part ~ '^\s*[-+]?\d+$'
     );
   end loop;
-  return objects || arrays;
+  -- The padding makes an array long. Its first element contains the padding, so the pattern matches the same payloads.
+  return objects || arrays || array(
+    select short || to_jsonb(array_fill(
+      case jsonb_typeof(short -> 0) when 'object' then '{}' when 'array' then '[]' else short -> 0 end,
+      array[max_elements]
+    ))
+    from unnest(arrays) as short
+    where short <> '[]'
+  );
 end
 $$;

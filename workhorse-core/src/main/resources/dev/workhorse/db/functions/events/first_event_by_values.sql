@@ -27,10 +27,12 @@ begin
       where num_nulls(event.dispatched_at) = 0
         and workhorse.value_hashes(jsonb_set('{}', array[event.name], event.payload))
           @> workhorse.value_hashes(wanted.pattern)
-        and jsonb_set('{}', array[event.name], event.payload) @> wanted.pattern
+        and case
+          when event.emitted_at >= since then jsonb_set('{}', array[event.name], event.payload) @> wanted.pattern
+        end
       offset 0
     ) as event
-    where event.emitted_at >= since and event.id not in (select * from workhorse.received_events(of_job))
+    where event.id not in (select * from workhorse.received_events(of_job))
     order by event.emitted_at, event.id
   loop
     if workhorse.matches(candidate.payload, filter) then

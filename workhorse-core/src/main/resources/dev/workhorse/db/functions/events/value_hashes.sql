@@ -1,8 +1,11 @@
 -- Returns the keys under which event_payload_idx stores a JSON document. Do not change its results: that index stores
--- them. If one document contains another (@>), its result contains the other's. The caller must still compare the two.
+-- them. If one document contains another (@>) whose arrays are long in the same places, its result contains the
+-- other's. The caller must still compare the two.
 -- A GIN index never removes a key, so it gets hashes of 16 bits, of which there are only 65,536. Each scalar has two,
 -- made from its value and the names of the members that lead to it. They are wider than those of tag_hashes, because a
 -- payload can have hundreds of values. Scalars below max_depth have none, since each level copies all that it contains.
+-- An array of over max_elements is long, and counts as [null]. Such lists hold most values of a large payload, but few
+-- filters point into them. filter_patterns knows this length too.
 -- PostgreSQL keeps these hash functions stable for its hash partitions, and gives 1.0 the hash of 1.
 -- Locks nothing.
 -- This is a stored function because the index and first_event_by_values must use the same expression. It runs for each
@@ -13,6 +16,7 @@ set search_path = pg_catalog
 as $$
 declare
   max_depth constant integer := 32;
+  max_elements constant integer := 16;
   -- The values of one level, and a hash of the path to each
   nodes jsonb[] := array[document];
   paths bigint[] := '{0}';
@@ -37,6 +41,9 @@ begin
             next_paths := array_append(next_paths, hash);
           end loop;
         when 'array' then
+          if jsonb_array_length(node) > max_elements then
+            node := '[null]';
+          end if;
           for element in 0..jsonb_array_length(node) - 1 loop
             next_nodes := array_append(next_nodes, node -> element);
             next_paths := array_append(next_paths, paths[place]);
