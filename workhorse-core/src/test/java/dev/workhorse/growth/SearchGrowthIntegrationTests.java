@@ -1,12 +1,18 @@
 package dev.workhorse.growth;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
 
+import dev.workhorse.EnqueueRequest;
 import dev.workhorse.internal.api.SearchCriteria;
 import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.JobSummary;
+import dev.workhorse.operations.Page;
 import dev.workhorse.operations.SearchStep;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.Tag;
@@ -15,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a step of a search by node, or oldest first, stops at its bounds.
+ * Tests that a step of a search or a list stops at its bounds.
  */
 @Tag(Kind.COST)
 class SearchGrowthIntegrationTests extends AbstractGrowthTests {
@@ -46,6 +52,29 @@ class SearchGrowthIntegrationTests extends AbstractGrowthTests {
 		assertThat(blocksToTheEnd(RARE_TYPE.oldestFirst())).isBetween(1L, 1_200L);
 		assertThat(blocksToTheEnd(RARE_TYPE)).isBetween(1L, 1_200L);
 		assertThat(blocks(() -> assertThat(step(RUNNING_ON_NODE).next()).isNull())).isLessThan(100);
+	}
+
+	@Test
+	void fullPageOfAListReadsNoMoreWithMoreJobs() {
+		assertFlat("blocks for a page of a list", 1_000, (size) -> {
+			start((payload, job) -> null);
+			seed(1, size);
+			return blocks(() -> assertThat(this.node.jobs().list(JobFilter.all(), null, 50).items()).hasSize(50));
+		});
+	}
+
+	@Test
+	void pageOfARareTypeIsFilledFromBeyondTheShortScan() {
+		start((payload, job) -> null);
+		List<UUID> rare = Stream.generate(() -> this.node.queue().enqueue("rare", "")).limit(3).toList();
+		this.node.queue().enqueueAll(Collections.nCopies(50, new EnqueueRequest("work", "")));
+		UUID newest = this.node.queue().enqueue("rare", "");
+		JobFilter filter = JobFilter.all().ofType("rare");
+		Page<JobSummary> first = this.node.jobs().list(filter, null, 2);
+		assertThat(first.items()).extracting(JobSummary::id).containsExactly(newest, rare.get(2));
+		Page<JobSummary> last = this.node.jobs().list(filter, first.next(), 2);
+		assertThat(last.items()).extracting(JobSummary::id).containsExactly(rare.get(1), rare.get(0));
+		assertThat(last.next()).isNull();
 	}
 
 	// Blocks would hide a scan of a whole index among the lookups.
