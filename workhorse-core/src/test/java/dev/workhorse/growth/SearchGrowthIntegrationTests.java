@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.internal.api.SearchCriteria;
 import dev.workhorse.internal.operations.reports.Internals;
@@ -17,6 +18,8 @@ import dev.workhorse.operations.SearchStep;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -63,13 +66,15 @@ class SearchGrowthIntegrationTests extends AbstractGrowthTests {
 		});
 	}
 
-	@Test
-	void pageOfARareTypeIsFilledFromBeyondTheShortScan() {
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void pageOfARareTypeIsFilledFromBeyondTheShortScan(boolean byTag) {
 		start((payload, job) -> null);
-		List<UUID> rare = Stream.generate(() -> this.node.queue().enqueue("rare", "")).limit(3).toList();
-		this.node.queue().enqueueAll(Collections.nCopies(50, new EnqueueRequest("work", "")));
-		UUID newest = this.node.queue().enqueue("rare", "");
-		JobFilter filter = JobFilter.all().ofType("rare");
+		EnqueueOptions tagged = EnqueueOptions.defaults().tags("shop");
+		List<UUID> rare = Stream.generate(() -> this.node.queue().enqueue("rare", "", tagged)).limit(3).toList();
+		this.node.queue().enqueueAll(Collections.nCopies(50, new EnqueueRequest("work", "", tagged)));
+		UUID newest = this.node.queue().enqueue("rare", "", tagged);
+		JobFilter filter = ((byTag) ? JobFilter.all().tagged("shop") : JobFilter.all()).ofType("rare");
 		Page<JobSummary> first = this.node.jobs().list(filter, null, 2);
 		assertThat(first.items()).extracting(JobSummary::id).containsExactly(newest, rare.get(2));
 		Page<JobSummary> last = this.node.jobs().list(filter, first.next(), 2);
