@@ -121,7 +121,8 @@ class ViewsGrowthIntegrationTests extends AbstractGrowthTests {
 	void countsByStateReadTheStatesOfTheirMatchesTogether() {
 		seedRuns(0, "true");
 		JobSearch search = JobSearch.of(JobFilter.all().ofType("work"));
-		long scan = blocks(() -> this.node.jobs().search(search, null, 1));
+		// This search looks up every job too, because none of them fills its page.
+		long scan = blocks(() -> this.node.jobs().search(search.occurrencesOf("none"), null, 1));
 		assertBudget(0.5, 5, scan, () -> Internals.of(this.node).jobs().catalog().count(SearchCriteria.of(search)));
 	}
 
