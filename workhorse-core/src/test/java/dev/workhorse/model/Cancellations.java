@@ -58,6 +58,17 @@ final class Cancellations {
 		return stopped;
 	}
 
+	/** A handler that was told of its cancellation ends as if it had thrown. */
+	static Claim.Result resultOfReturn(World world, Claim claim) {
+		boolean told = claim.held.wasToldOfCancellation();
+		Violation.require((told) ? claim.held.isCancelled() : !claim.cleansUp,
+				"A handler that has seen isCancelled() was told, and no handler is told without a cancellation", claim);
+		if (told) {
+			world.reached("cancelled handler returns");
+		}
+		return (told) ? Claim.Result.FAILED : Claim.Result.SUCCEEDED;
+	}
+
 	/** The handler asks whether it is cancelled. */
 	record Look(String handler) implements Step {
 

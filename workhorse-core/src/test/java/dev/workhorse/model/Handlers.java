@@ -64,7 +64,7 @@ final class Handlers {
 			return;
 		}
 		claim.handler.perform(null);
-		claim.end(Claim.Result.SUCCEEDED);
+		claim.end(Cancellations.resultOfReturn(world, claim));
 		if (claim.job.program == Program.TRANSACTIONAL && claim.hasLease() && claim.result == Claim.Result.SUCCEEDED) {
 			claim.job.steps.putAll(claim.uncommittedSteps);
 			world.finish(claim.job, Job.State.SUCCEEDED);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -48,8 +48,8 @@ class StoppedHandlersDocsIntegrationTests {
 	private final List<String> rendered = new CopyOnWriteArrayList<>();
 
 	@ParameterizedTest
-	@CsvSource({ "prices.raise, CANCELLED, 100", "prices.raise-or-return, SUCCEEDED, 105" })
-	void cancellationRollsBackOnlyIfTheHandlerThrows(String type, JobState end, int firstPrice) {
+	@ValueSource(strings = { "prices.raise", "prices.raise-or-return" })
+	void cancellationRollsBackWhetherTheHandlerThrowsOrReturns(String type) {
 		JdbcTemplate jdbc = new JdbcTemplate(this.database.dataSource());
 		jdbc.execute("create table product as select unnest(array['a', 'b']) as id, 100 as price");
 		application().withBean(HaltingJdbc.class)
@@ -58,10 +58,9 @@ class StoppedHandlersDocsIntegrationTests {
 				UUID job = context.getBean(Queue.class).enqueue(type, List.of("a", "b"));
 				Polling.await("the first update").until(() -> context.getBean(HaltingJdbc.class).halted);
 				assertThat(context.getBean(Jobs.class).cancel(job, ADA)).isEqualTo(CancelOutcome.REQUESTED);
-				assertThat(TestJobStore.awaitFinished(context, job).state()).isEqualTo(end);
+				assertThat(TestJobStore.awaitFinished(context, job).state()).isEqualTo(JobState.CANCELLED);
 			});
-		assertThat(jdbc.queryForList("select price from product order by id", Integer.class))
-			.containsExactly(firstPrice, 100);
+		assertThat(jdbc.queryForList("select price from product order by id", Integer.class)).containsExactly(100, 100);
 	}
 
 	@Test

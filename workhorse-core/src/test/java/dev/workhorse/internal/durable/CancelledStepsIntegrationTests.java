@@ -159,4 +159,45 @@ class CancelledStepsIntegrationTests {
 		assertThat(this.job.calls).containsExactly("ada", "cy");
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "false, false, CANCELLED", "true, false, CANCELLED", "false, true, SUCCEEDED",
+			"true, true, SUCCEEDED" })
+	void itemThatIsSkippedForItsCancellationSucceedsOnlyIfTheHandlerSaysSo(boolean transactional, boolean saysSo,
+			JobState end) {
+		HandlerDefinition handler = HandlerDefinition.ofBatch(this.job.type, String.class, 10, (items) -> {
+			for (JobItem<String> item : items) {
+				if (item.payload().equals("bob")) {
+					cancel(item.context());
+				}
+				if (item.context().isCancelled() && saysSo) {
+					item.succeed(null);
+				}
+			}
+		});
+		List<UUID> ids = Stream.of("ada", "bob", "cy")
+			.map((customer) -> database.queue().enqueue(this.job.type, customer))
+			.toList();
+		try (Nodes nodes = new Nodes(database)) {
+			Nodes.runDue(
+					nodes.start((node) -> node.manual().handler(transactional ? handler.inTransaction() : handler)));
+			assertThat(ids).map(nodes::job)
+				.extracting(JobDetails::state, JobDetails::attempt)
+				.containsExactly(tuple(JobState.SUCCEEDED, 1), tuple(end, 1), tuple(JobState.SUCCEEDED, 1));
+		}
+	}
+
+	@Test
+	void handlerThatReturnsAfterItsCleanUpIsCancelled() {
+		this.job.deploy((context) -> {
+			this.job.effect(context, "reserve");
+			cancel(context);
+			if (context.isCancelled()) {
+				this.job.effect(context, "release");
+			}
+		});
+		this.job.run();
+		assertThat(this.job.state()).isEqualTo(JobState.CANCELLED);
+		assertThat(this.job.calls).containsExactly("reserve", "release");
+	}
+
 }

@@ -11,6 +11,7 @@ import dev.workhorse.handler.Handler;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.internal.worker.Nodes;
+import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.CancelOutcome;
 import dev.workhorse.operations.JobState;
@@ -56,9 +57,34 @@ class CancelIntegrationTests {
 	}
 
 	@Test
-	void handlerThatReturnsAllTheSameHasSucceeded() throws Exception {
+	void handlerThatReturnsBecauseOfItsCancellationHasNotSucceeded() throws Exception {
 		UUID job = run("returns", (payload, context) -> {
 			awaitCancellation(context);
+			return "done";
+		});
+		this.jobs.cancel(job, new Audit("ada", "reason"));
+		this.nodes.await(job, JobState.CANCELLED);
+	}
+
+	@Test
+	void handlerThatReturnsAtAnInterruptHasNotSucceeded() throws Exception {
+		UUID job = run("returns-interrupted", (payload, context) -> {
+			try {
+				new CountDownLatch(1).await();
+			}
+			catch (InterruptedException ex) {
+				Thread.currentThread().interrupt();
+			}
+			return "half";
+		});
+		this.jobs.cancelAndInterrupt(job, new Audit("ada", "reason"));
+		this.nodes.await(job, JobState.CANCELLED);
+	}
+
+	@Test
+	void handlerThatFinishesWithoutAskingHasSucceeded() throws Exception {
+		UUID job = run("never-asks", (payload, context) -> {
+			Polling.await("the node knows").until(Attempt.of(context)::isCancelled);
 			return "done";
 		});
 		this.jobs.cancel(job, new Audit("ada", "reason"));
