@@ -1,0 +1,78 @@
+package dev.workhorse.autoconfigure.internal.payload;
+
+import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.OptBoolean;
+import dev.workhorse.payload.PayloadCodec;
+import dev.workhorse.payload.PayloadException;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import org.springframework.core.ResolvableType;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+class WholeNumbersTests {
+
+	private static final List<PayloadCodec> codecs = List.of(BootMappers.codec(BootMappers.TWO),
+			BootMappers.codec(BootMappers.THREE));
+
+	static Stream<Arguments> places() {
+		return Stream.of(arguments("%s", long.class), arguments("%s", Integer.class), arguments("%s", short.class),
+				arguments("%s", Byte.class), arguments("%s", BigInteger.class), arguments("[1,%s]", int[].class),
+				arguments("[[%s]]", long[][].class), arguments("[%s]", Long[].class),
+				arguments("%s", generic(Optional.class, Long.class)),
+				arguments("[%s]", generic(List.class, Long.class)),
+				arguments("{\"a\":%s}", generic(Map.class, String.class, Integer.class)),
+				arguments("{\"amount\":%s,\"tip\":1.50}", Card.class),
+				arguments("{\"amount\":%s,\"kind\":\"card\",\"tip\":1.50}", Payment.class));
+	}
+
+	private static Type generic(Class<?> type, Class<?>... arguments) {
+		return ResolvableType.forClassWithGenerics(type, arguments).getType();
+	}
+
+	@ParameterizedTest
+	@MethodSource("places")
+	void fractionIsRefused(String json, Type type) {
+		for (PayloadCodec codec : codecs) {
+			for (String number : List.of("12.99", "-0.5", "12.00000000000000000001", "1e-3")) {
+				assertThatExceptionOfType(PayloadException.class).as(number)
+					.isThrownBy(() -> codec.read(json.formatted(number), type))
+					.withMessageContaining("has a fraction");
+			}
+		}
+	}
+
+	@ParameterizedTest
+	@MethodSource("places")
+	void decimalWithoutAFractionIsRead(String json, Type type) {
+		for (PayloadCodec codec : codecs) {
+			String whole = codec.write(codec.read(json.formatted("12"), type));
+			assertThat(whole).contains("12");
+			assertThat(List.of("12.00", "1.2e1")).map((number) -> codec.write(codec.read(json.formatted(number), type)))
+				.containsOnly(whole);
+		}
+	}
+
+	@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind", requireTypeIdForSubtypes = OptBoolean.FALSE)
+	@JsonSubTypes(@JsonSubTypes.Type(value = Card.class, name = "card"))
+	interface Payment {
+
+	}
+
+	record Card(long amount, BigDecimal tip) implements Payment {
+	}
+
+}
