@@ -12,6 +12,8 @@ import dev.workhorse.handler.SwallowedSuspensionException;
 import dev.workhorse.internal.worker.AbstractPartsTests;
 import dev.workhorse.observation.AttemptOutcome;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -87,6 +89,24 @@ class RetryDecisionIntegrationTests extends AbstractPartsTests {
 			.isEqualTo(AttemptOutcome.FAILED);
 		assertThat(after(new IllegalStateException(new IOException()), attempt()).outcome())
 			.isEqualTo(AttemptOutcome.RETRIED);
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Throwable.class, Exception.class, RuntimeException.class })
+	void broadClassThatIsNotRetriedSparesARequestToRunLater(Class<? extends Throwable> broad) {
+		handle(work((payload, job) -> payload).noRetryFor(broad));
+		RetryLaterException later = new RetryLaterException("503", LATER);
+		assertThat(List.of(later, new CompletionException(later), new IllegalStateException(later)))
+			.extracting((error) -> after(error, attempt()).delay())
+			.containsOnly(LATER);
+		assertThat(after(RetryLaterException.withoutAttempt("429", LATER), attempt()).postponement()).isEqualTo(LATER);
+		assertThat(after(new IllegalStateException(), attempt()).outcome()).isEqualTo(AttemptOutcome.FAILED);
+	}
+
+	@Test
+	void requestToRunLaterIsNotRetriedIfItsOwnClassIsNamed() {
+		handle(work((payload, job) -> payload).noRetryFor(RetryLaterException.class));
+		assertThat(after(new RetryLaterException("503", LATER), attempt()).outcome()).isEqualTo(AttemptOutcome.FAILED);
 	}
 
 	@Test
