@@ -64,7 +64,7 @@ final class JobHandlerMethod implements Handler<Object> {
 		}
 		int payload = this.signature.payloadIndex();
 		this.validation = (payload >= 0)
-				? PayloadValidation.of(method.getParameterAnnotations()[payload], beanFactory, toString()) : null;
+				? PayloadValidation.of(method.getParameters()[payload], beanFactory, toString()) : null;
 	}
 
 	Method method() {

@@ -1,6 +1,11 @@
 package dev.workhorse.autoconfigure.internal.handler;
 
 import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedParameterizedType;
+import java.lang.reflect.AnnotatedType;
+import java.lang.reflect.Parameter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Collectors;
 
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
@@ -19,8 +24,8 @@ import org.springframework.validation.annotation.ValidationAnnotationUtils;
 
 /**
  * Validates the payload of a handler whose parameter is annotated with {@code @Valid} or
- * {@code @Validated}, as Spring does for controllers and messaging listeners. An invalid
- * payload cannot become valid, so its job fails without a retry.
+ * {@code @Validated}, or has such elements, as Spring does for controllers and messaging
+ * listeners. An invalid payload cannot become valid, so its job fails without a retry.
  *
  * @param validator the application's validator
  * @param hints the validation hints from the annotation, such as validation groups
@@ -28,7 +33,9 @@ import org.springframework.validation.annotation.ValidationAnnotationUtils;
 @SuppressWarnings("ArrayRecordComponent")
 record PayloadValidation(Validator validator, Object[] hints) {
 
-	static @Nullable PayloadValidation of(Annotation[] annotations, BeanFactory beanFactory, String description) {
+	static @Nullable PayloadValidation of(Parameter parameter, BeanFactory beanFactory, String description) {
+		List<Annotation> annotations = new ArrayList<>(List.of(parameter.getAnnotations()));
+		addThoseOfElements(parameter.getAnnotatedType(), annotations);
 		for (Annotation annotation : annotations) {
 			Object[] hints = ValidationAnnotationUtils.determineValidationHints(annotation);
 			if (hints != null) {
@@ -42,6 +49,15 @@ record PayloadValidation(Validator validator, Object[] hints) {
 			}
 		}
 		return null;
+	}
+
+	private static void addThoseOfElements(AnnotatedType type, List<Annotation> annotations) {
+		if (type instanceof AnnotatedParameterizedType container) {
+			for (AnnotatedType element : container.getAnnotatedActualTypeArguments()) {
+				annotations.addAll(List.of(element.getAnnotations()));
+				addThoseOfElements(element, annotations);
+			}
+		}
 	}
 
 	void check(@Nullable Object payload) {

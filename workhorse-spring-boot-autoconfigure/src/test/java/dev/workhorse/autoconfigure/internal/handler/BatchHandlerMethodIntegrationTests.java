@@ -18,6 +18,7 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.TestDatabase;
+import jakarta.validation.Valid;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +62,20 @@ class BatchHandlerMethodIntegrationTests {
 				assertThat(node.runNext().orElseThrow().jobId()).isEqualTo(invalid);
 				assertThat(node.workflows().await(valid, String.class, Duration.ofMillis(1))).isEqualTo("seven: 3");
 				assertThat(node.jobs().find(invalid).orElseThrow().state()).isEqualTo(JobState.FAILED);
+			});
+	}
+
+	@Test
+	void validOnThePayloadOfTheItemsCounts() {
+		this.application.withBean(ValidItems.class)
+			.withBean(Validator.class, BatchHandlerMethodIntegrationTests::validator)
+			.run((context) -> {
+				Workhorse node = context.getBean(Workhorse.class);
+				List<UUID> jobs = List.of(node.queue().enqueue("check", List.of()),
+						node.queue().enqueue("check", List.of(1)));
+				node.runNext();
+				assertThat(jobs).map((job) -> node.jobs().find(job).orElseThrow().state())
+					.containsExactly(JobState.FAILED, JobState.SUCCEEDED);
 			});
 	}
 
@@ -110,6 +125,14 @@ class BatchHandlerMethodIntegrationTests {
 		void sum(@Validated List<JobItem<List<Long>>> items) {
 			items.forEach(
 					(item) -> item.succeed(MDC.get("import") + ": " + item.payload().stream().reduce(0L, Long::sum)));
+		}
+
+	}
+
+	static class ValidItems {
+
+		@JobHandler(value = "check", batch = 10)
+		void check(List<JobItem<@Valid List<Long>>> items) {
 		}
 
 	}
