@@ -69,7 +69,7 @@ final class Originals {
 			.update(COMPLETE_COPY,
 					new MapSqlParameterSource("copy", copy).addValue("original", original.id())
 						.addValue("original_key", original.keyHash(), Types.BINARY)
-						.addValue("keep_options", request.options().keepOptions())
+						.addValue("keep_options", request.options().keepsOptions())
 						.addValue("former_owner", formerKeyOwner, Types.OTHER));
 	}
 

@@ -12,11 +12,15 @@ import org.jspecify.annotations.Nullable;
  * @param queue the queue of a new job, or {@code null} for that of its type
  * @param concurrencyKey the concurrency key of a new job
  * @param keepOptions whether a copy keeps the attempts, retry policy, timeout and
- * priority of its original
+ * priority of its original, or {@code null} if the request does not say
  */
-public record StartOptions(@Nullable String queue, @Nullable String concurrencyKey, boolean keepOptions) {
+public record StartOptions(@Nullable String queue, @Nullable String concurrencyKey, @Nullable Boolean keepOptions) {
 
-	static final StartOptions NONE = new StartOptions(null, null, false);
+	static final StartOptions NONE = new StartOptions(null, null, null);
+
+	boolean keepsOptions() {
+		return !Boolean.FALSE.equals(this.keepOptions);
+	}
 
 	EnqueueOptions.Schedulable addTo(EnqueueOptions.Schedulable options) {
 		EnqueueOptions.Schedulable placed = (this.queue != null) ? options.queue(this.queue) : options;
@@ -35,7 +39,7 @@ public record StartOptions(@Nullable String queue, @Nullable String concurrencyK
 		if (this.concurrencyKey != null) {
 			content.add("concurrencyKey=" + this.concurrencyKey);
 		}
-		if (this.keepOptions) {
+		if (Boolean.TRUE.equals(this.keepOptions)) {
 			content.add("keepOptions");
 		}
 		return content;

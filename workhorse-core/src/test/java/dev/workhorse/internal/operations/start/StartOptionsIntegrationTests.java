@@ -83,9 +83,17 @@ class StartOptionsIntegrationTests {
 	}
 
 	@Test
-	void copyGetsTheDefaultsUnlessAskedToKeepOptions() {
+	void copyKeepsItsOptionsWithoutBeingAsked() {
 		UUID original = this.node.queue().enqueue("payout", 1, EnqueueOptions.defaults().maxAttempts(1).priority(7));
 		UUID copy = start("payout", original, StartOptions.NONE).jobId();
+		assertThat(stateAfterOneAttempt(copy)).isEqualTo(JobState.FAILED);
+		assertThat(database.jobs().find(copy).orElseThrow().priority()).isEqualTo(7);
+	}
+
+	@Test
+	void copyGetsTheDefaultsIfAskedNotToKeepOptions() {
+		UUID original = this.node.queue().enqueue("payout", 1, EnqueueOptions.defaults().maxAttempts(1).priority(7));
+		UUID copy = start("payout", original, new StartOptions(null, null, false)).jobId();
 		assertThat(stateAfterOneAttempt(copy)).isEqualTo(JobState.SCHEDULED);
 		assertThat(database.jobs().find(copy).orElseThrow().priority()).isZero();
 		assertThat(start("payout", original, KEEP).outcome()).isEqualTo(Outcome.REQUEST_ID_OF_ANOTHER_JOB);
