@@ -8,12 +8,9 @@ import java.util.List;
  *
  * @param ending how many will not run again, because they were asked to stop or their
  * deadline has passed
- * @param uninterruptible always 0; the manual shows this member
  * @param transactional how many are known to have a transactional handler
  * @param unpausedTypes up to ten types of those that can start again at once
- * @param typesPausable always true; the manual shows this member
  */
-public record AbortPreview(long ending, long uninterruptible, long transactional, List<String> unpausedTypes,
-		boolean typesPausable) {
+public record AbortPreview(long ending, long transactional, List<String> unpausedTypes) {
 
 }

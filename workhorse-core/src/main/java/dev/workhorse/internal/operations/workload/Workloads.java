@@ -74,8 +74,8 @@ public final class Workloads {
 	public AbortPreview previewAbort(UUID bulkAction) {
 		return this.transaction
 			.queryMany(PREVIEW_ABORT, new MapSqlParameterSource("id", bulkAction),
-					(row, index) -> new AbortPreview(row.getLong("ending"), 0, row.getLong("transactional"),
-							SqlValues.texts(row, "unpaused_types"), true))
+					(row, index) -> new AbortPreview(row.getLong("ending"), row.getLong("transactional"),
+							SqlValues.texts(row, "unpaused_types")))
 			.get(0);
 	}
 
