@@ -44,9 +44,9 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 public record JobDescriptor(UUID id, String queue, String type, String state, int priority, int attempt,
 		int maxAttempts, List<String> tags, Instant createdAt, @Nullable Instant runAt, @Nullable Instant startedAt,
 		@Nullable Instant finishedAt, @Nullable UUID redriveOf, List<UUID> redrivenAs, @Nullable UUID newerJob,
-		@Nullable UUID parentId, @Nullable Object payload, @Nullable Object result, @Nullable Object progress,
-		@Nullable LiveKey key, List<StepDescriptor> steps, List<ErrorDescriptor> errors,
-		List<EntryDescriptor> timeline) implements OperationResponseBody {
+		@Nullable UUID parentId, @KeepsNulls @Nullable Object payload, @KeepsNulls @Nullable Object result,
+		@KeepsNulls @Nullable Object progress, @Nullable LiveKey key, List<StepDescriptor> steps,
+		List<ErrorDescriptor> errors, List<EntryDescriptor> timeline) implements OperationResponseBody {
 
 	/**
 	 * A step of its durable handler.
