@@ -21,7 +21,7 @@ public enum InvokeOutcome implements Labeled {
 
 	/**
 	 * The previous job with this key was running or waiting for a retry. That job has now
-	 * been ended in the state superseded, and a new job has taken over the key.
+	 * failed as superseded, and a new job has taken over the key.
 	 */
 	SUPERSEDED,
 

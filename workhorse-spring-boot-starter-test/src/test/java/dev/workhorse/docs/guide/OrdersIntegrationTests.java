@@ -52,8 +52,13 @@ class OrdersIntegrationTests {
 	@Autowired
 	private FakeMailClient mails;
 
+	@Autowired
+	private JdbcTemplate jdbc;
+
 	@BeforeEach
-	void forgetMails() {
+	void startEmpty() {
+		// rolls back with the test, so your own orders stay
+		this.jdbc.execute("delete from payment; delete from shop_order");
 		this.mails.sent.clear();
 	}
 
@@ -88,9 +93,6 @@ class OrdersIntegrationTests {
 
 	@Autowired
 	private WebApplicationContext context;
-
-	@Autowired
-	private JdbcTemplate jdbc;
 
 	@Autowired
 	private PaymentWebhook webhook;
