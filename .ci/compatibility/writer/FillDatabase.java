@@ -7,6 +7,7 @@ import java.util.concurrent.Semaphore;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 
@@ -78,7 +79,7 @@ public final class FillDatabase {
 		record(Release.accept(this.node,
 				(request) -> this.jdbc.queryForObject("select id from answer where request = ?", UUID.class, request),
 				this.jdbc));
-		this.node.jobs().statistics(Duration.ZERO);
+		Internals.of(this.node).jobs().statistics(Duration.ZERO);
 	}
 
 	private void record(Map<String, UUID> answers) {

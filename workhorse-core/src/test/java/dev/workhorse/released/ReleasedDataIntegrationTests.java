@@ -101,6 +101,12 @@ class ReleasedDataIntegrationTests {
 			version7.assertPausesHoldTheirJobs();
 			version7.resumeType();
 		}
+		Version10Checks version10 = new Version10Checks(this.node, this::answer);
+		if (dump.version() >= 10) {
+			version10.assertReadable(this.jdbc);
+			Version10Checks.assertListenerIsKnown(this.database.dataSource());
+			version10.answerQuestion();
+		}
 		finishJobs();
 		assertResults(dump);
 		if (dump.version() >= 2) {
@@ -130,10 +136,22 @@ class ReleasedDataIntegrationTests {
 			version8.assertJobsRanWithTheirKeys();
 			version8.assertPendingEventsRanInOrder(this.booked);
 		}
+		if (dump.version() >= 10) {
+			version10.assertResults();
+		}
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "VERSION_5", "VERSION_6", "VERSION_7", "VERSION_8", "RELEASE_10", "RELEASE_11", "VERSION_9" })
+	@EnumSource(names = "VERSION_10")
+	void cancelledJobGetsTheFailureJobThatItsReleaseHasDeclared(ReleasedDump dump) throws Exception {
+		upgrade(dump);
+		new Version10Checks(this.node, this::answer)
+			.assertCancellationIsUndone(dump.builder(this.database.dataSource()).build());
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "VERSION_5", "VERSION_6", "VERSION_7", "VERSION_8", "RELEASE_10", "RELEASE_11", "VERSION_9",
+			"VERSION_10" })
 	void jobsOfTheReleaseHangByWhatItHasStored(ReleasedDump dump) throws Exception {
 		upgrade(dump);
 		new Version5Checks(this.node, this.jdbc, this::answer).assertJobsHangByTheStoredRunTimeAndTimeout(this.clock);
@@ -141,7 +159,7 @@ class ReleasedDataIntegrationTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "VERSION_8", "VERSION_8_WITH_PEPPER", "RELEASE_10", "RELEASE_10_WITH_PEPPER", "RELEASE_11",
-			"VERSION_9" })
+			"VERSION_9", "VERSION_10" })
 	void keysAnswerAfterTheApplicationHasDroppedItsDefaultConcurrencyKeys(ReleasedDump dump) throws Exception {
 		upgrade(dump);
 		Workhorse withoutResolver = dump.builder(this.database.dataSource()).build();
@@ -150,23 +168,25 @@ class ReleasedDataIntegrationTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "VERSION_8", "VERSION_8_WITH_PEPPER", "RELEASE_10", "RELEASE_10_WITH_PEPPER", "RELEASE_11",
-			"VERSION_9" })
+			"VERSION_9", "VERSION_10" })
 	void plannedJobIsFoundAndCancelledByItsBusinessId(ReleasedDump dump) throws Exception {
 		upgrade(dump);
 		new Version8Checks(this.node, this::answer).assertPlannedJobIsFoundAndCancelled();
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "RELEASE_10", "RELEASE_10_WITH_PEPPER", "RELEASE_11", "VERSION_9" })
+	@EnumSource(names = { "RELEASE_10", "RELEASE_10_WITH_PEPPER", "RELEASE_11", "VERSION_9", "VERSION_10" })
 	void countedErasureOfACustomerSparesTheJobThatNowHasAnotherKey(ReleasedDump dump) throws Exception {
 		upgrade(dump);
-		this.node.jobs().completeBulk(bulkAction("criteria -> 'with-key' is not null"), AUDIT);
+		this.node.jobs()
+			.completeBulk(bulkAction("coalesce(criteria -> 'with-key', criteria) -> 'concurrency-key' is not null"),
+					AUDIT);
 		assertThat(job(answer("same-customer")).erasure()).isNotNull();
 		assertThat(job(answer("new-customer")).erasure()).isNull();
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "VERSION_9", "VERSION_9_WITH_PEPPER" })
+	@EnumSource(names = { "VERSION_9", "VERSION_9_WITH_PEPPER", "VERSION_10" })
 	void movedJobsStayMovedAndCountedMovesContinue(ReleasedDump dump) throws Exception {
 		upgrade(dump);
 		Version9Checks version9 = new Version9Checks(this.node, this::answer);
@@ -175,7 +195,7 @@ class ReleasedDataIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "VERSION_9", "VERSION_9_WITH_PEPPER" })
+	@EnumSource(names = { "VERSION_9", "VERSION_9_WITH_PEPPER", "VERSION_10" })
 	void limitsOfSingleKeysStillHold(ReleasedDump dump) throws Exception {
 		upgrade(dump);
 		Version9Checks version9 = new Version9Checks(this.node, this::answer);
@@ -210,6 +230,7 @@ class ReleasedDataIntegrationTests {
 		Version7Calls.addHandlers(builder, "today");
 		Version8Calls.addHandlers(builder, this.booked);
 		Version8Calls.addResolver(builder);
+		Version10Calls.addHandlers(builder, "today");
 		this.node = Version4Calls.addHandlers(builder, "today").build();
 		this.node.prepareSchema();
 		this.clock = DatabaseClock.install(this.database.dataSource());
@@ -273,6 +294,10 @@ class ReleasedDataIntegrationTests {
 		}
 		if (dump.version() >= 9) {
 			answers.putAll(Version9Calls.accepted().sendTo(this.node));
+		}
+		if (dump.version() >= 10) {
+			answers.putAll(Version10Calls.started().sendTo(this.node));
+			answers.putAll(Version10Calls.accepted().sendTo(this.node));
 		}
 		answers.put("redrive", this.node.jobs().redrive(answer("redriven"), "again", AUDIT).jobId());
 		assertThat(answers).containsOnlyKeys(this.jdbc.queryForList("select request from answer", String.class))
