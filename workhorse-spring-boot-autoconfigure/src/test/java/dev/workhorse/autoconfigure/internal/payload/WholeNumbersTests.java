@@ -21,7 +21,6 @@ import org.springframework.core.ResolvableType;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 class WholeNumbersTests {
 
@@ -29,14 +28,14 @@ class WholeNumbersTests {
 			BootMappers.codec(BootMappers.THREE));
 
 	static Stream<Arguments> places() {
-		return Stream.of(arguments("%s", long.class), arguments("%s", Integer.class), arguments("%s", short.class),
-				arguments("%s", Byte.class), arguments("%s", BigInteger.class), arguments("[1,%s]", int[].class),
-				arguments("[[%s]]", long[][].class), arguments("[%s]", Long[].class),
-				arguments("%s", generic(Optional.class, Long.class)),
-				arguments("[%s]", generic(List.class, Long.class)),
-				arguments("{\"a\":%s}", generic(Map.class, String.class, Integer.class)),
-				arguments("{\"amount\":%s,\"tip\":1.50}", Card.class),
-				arguments("{\"amount\":%s,\"kind\":\"card\",\"tip\":1.50}", Payment.class));
+		return Stream.of(Arguments.of("%s", long.class), Arguments.of("%s", Integer.class),
+				Arguments.of("%s", short.class), Arguments.of("%s", Byte.class), Arguments.of("%s", BigInteger.class),
+				Arguments.of("[1,%s]", int[].class), Arguments.of("[[%s]]", long[][].class),
+				Arguments.of("[%s]", Long[].class), Arguments.of("%s", generic(Optional.class, Long.class)),
+				Arguments.of("[%s]", generic(List.class, Long.class)),
+				Arguments.of("{\"a\":%s}", generic(Map.class, String.class, Integer.class)),
+				Arguments.of("{\"amount\":%s,\"tip\":1.50}", Card.class),
+				Arguments.of("{\"amount\":%s,\"kind\":\"card\",\"tip\":1.50}", Payment.class));
 	}
 
 	private static Type generic(Class<?> type, Class<?>... arguments) {
