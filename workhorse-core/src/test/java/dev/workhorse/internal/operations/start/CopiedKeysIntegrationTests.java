@@ -62,7 +62,7 @@ class CopiedKeysIntegrationTests {
 	void copyOfADeadLetterReplaysTheOriginalRequestAndItsOwnButNoOther(int amount) {
 		UUID copy = copy(run(capture(-1)), amount, null);
 		assertReplay(capture(-1), WEBHOOK, copy);
-		assertReplay(capture(amount), EnqueueOptions.defaults(), copy);
+		assertReplay(capture(amount), WEBHOOK, copy);
 		assertConflict(capture(7));
 	}
 
