@@ -88,7 +88,7 @@ class CopiedPayloadsIntegrationTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			parcel   | null                                              | null       | null
 			parcel   | {}                                                | {}         | {"city": "Oslo"}
-			parcel   | {"city": "Rome", "grams": 1.5}                    | Rome       | Oslo
+			parcel   | {"city": "Rome", "grams": 1.0}                    | Rome       | Oslo
 			parcel   | {"grams": "many", "heavy": false}                 | "many"     | 5
 			parcel   | {"cty": "Rome", "grams": 1}                       | cty        | city
 			order    | {"rate": 0.5, "eventId": null}                    | 0.5        | 2
@@ -109,6 +109,7 @@ class CopiedPayloadsIntegrationTests {
 					parcel   | {"city": "Rome", "grams": 1, "heavy": false}      | city    | City         | 'payload.City' must be absent
 					parcel   | {"cty": "Rome", "grams": 1, "heavy": false}       | 1       | 2            | 'payload.cty' must be absent
 					parcel   | {"grams": 1, "heavy": false}                      | 1       | 1.5          | 'payload.grams' must be a whole number
+					parcel   | {"city": "Rome", "grams": 1.5}                    | Rome    | Oslo         | 'payload.grams' must be a whole number
 					parcel   | {"grams": 1, "heavy": false}                      | 1       | 2147483648   | -2147483648 to 2147483647
 					parcel   | {"grams": 1, "heavy": false}                      | 1       | null         | but was missing
 					parcel   | {"grams": "x", "heavy": false}                    | x       | x            | 'payload.grams' must be a whole number
