@@ -90,15 +90,17 @@ class ReadOnlyHandlerIntegrationTests {
 
 	@Test
 	void progressAndCancellationPassTheStandby() {
+		List<String> seen = new CopyOnWriteArrayList<>();
 		UUID id = start((job) -> {
 			job.log("Half way");
 			job.progress(50);
 			Polling.await("the cancellation").until(job::isCancelled);
-			return node.jobs.find(job.jobId()).orElseThrow().progress();
+			return seen.add(node.jobs.find(job.jobId()).orElseThrow().progress());
 		});
 		Polling.await("the progress").until(() -> node.jobs.find(id).orElseThrow().progress(), "50"::equals);
 		node.jobs.cancel(id, AUDIT);
-		assertThat(result(id)).isEqualTo("50");
+		assertThatThrownBy(() -> result(id)).hasMessageContaining("was cancelled");
+		assertThat(seen).containsExactly("50");
 	}
 
 	@Test
