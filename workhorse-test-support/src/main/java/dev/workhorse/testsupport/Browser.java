@@ -11,6 +11,7 @@ import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,10 @@ public final class Browser implements AutoCloseable {
 	private static final List<String> NAMES = List.of("chromium-headless-shell", "chromium", "chromium-browser",
 			"google-chrome", "chrome");
 
+	/** Otherwise each page starts a process, which compiles the scripts again. */
+	private static final List<String> FEWER_PROCESSES = List.of("--disable-site-isolation-trials",
+			"--disable-features=RenderDocument,BackForwardCache", "--enable-features=NetworkServiceInProcess2");
+
 	private static final ObjectMapper json = new ObjectMapper();
 
 	private static @Nullable Browser shared;
@@ -61,12 +66,13 @@ public final class Browser implements AutoCloseable {
 	 */
 	public Browser() throws Exception {
 		this.profile = Files.createTempDirectory("browser");
-		this.process = new ProcessBuilder(executable().orElseThrow(), "--headless=new", "--no-sandbox", "--disable-gpu",
-				"--no-first-run", "--remote-debugging-port=0", "--user-data-dir=" + this.profile, "about:blank")
-			.redirectErrorStream(true)
-			.start();
+		List<String> command = new ArrayList<>(List.of(executable().orElseThrow(), "--headless=new", "--no-sandbox",
+				"--disable-gpu", "--no-first-run", "--remote-debugging-port=0", "--user-data-dir=" + this.profile));
+		command.addAll(FEWER_PROCESSES);
+		command.add("about:blank");
+		this.process = new ProcessBuilder(command).redirectErrorStream(true).start();
 		this.socket = HttpClient.newHttpClient().newWebSocketBuilder().buildAsync(tab(), new Answers()).join();
-		for (String domain : List.of("Page", "Runtime", "Log", "Network")) {
+		for (String domain : List.of("Page", "Runtime", "Log")) {
 			call(domain + ".enable", Map.of());
 		}
 	}

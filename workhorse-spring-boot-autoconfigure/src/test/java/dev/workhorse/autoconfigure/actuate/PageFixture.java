@@ -45,6 +45,7 @@ final class PageFixture implements BeforeAllCallback, AfterEachCallback, AfterAl
 		// Without a main class, Spring Boot would take the test runner's version for the
 		// application's.
 		this.context = new SpringApplicationBuilder(this.application).main(this.application)
+			.initializers(CachedPageFiles::addTo)
 			.properties(TestJobStore.properties(this.database))
 			.properties("server.port=0", "spring.application.name=shop", "spring.main.banner-mode=off",
 					"spring.flyway.enabled=false", "spring.liquibase.enabled=false",
