@@ -11,8 +11,9 @@ import java.util.regex.Pattern;
  */
 public final class SqlText {
 
+	// The lookahead only saves time: most characters fail there, before the alternatives.
 	private static final Pattern COMMENT_OR_STRING = Pattern
-		.compile("--[^\n]*|\\b[eE]'(?:[^'\\\\]|\\\\.|'')*+'|'[^']*'");
+		.compile("(?=[-'eE])(?:--[^\n]*|\\b[eE]'(?:[^'\\\\]|\\\\.|'')*+'|'[^']*')");
 
 	private SqlText() {
 	}

@@ -52,7 +52,8 @@ locked as materialized (
       where job_run.job_id = recurring_job.last_job_id
     ) is not true
     and (
-      cast(:ahead_ms as bigint) = 0
+      -- The subquery hides the value from the planner, which would otherwise plan each call anew.
+      (select cast(:ahead_ms as bigint)) = 0
       or coalesce(
         (select false from workhorse.job_run where job_run.job_id = recurring_job.last_job_id),
         (select false from workhorse.job_run where job_run.schedule = recurring_job.name limit 1),

@@ -33,7 +33,11 @@ final class ShardNames {
 				+ "group|having|window|order|limit|offset|fetch|for|union|intersect|except|returning|tablesample|select|"
 				+ "with|values|default|overriding|into|loop)\\b)[a-z_]", Pattern.CASE_INSENSITIVE);
 
+	private static final Pattern NAMES_IN_STATEMENTS = qualifiedNames(SqlStatement.DEFAULT_SCHEMA + ".");
+
 	private final String schemaPrefix;
+
+	private final Pattern namesInFunctions;
 
 	private final Map<String, String> shardNamesByTable;
 
@@ -53,10 +57,17 @@ final class ShardNames {
 	ShardNames(String schema, Map<String, String> shardNamesByTable, Map<String, String> viewDefinitionsByName,
 			SchemaFunctions functions) {
 		this.schemaPrefix = SchemaName.quoteIfKeyword(schema) + ".";
+		this.namesInFunctions = qualifiedNames(this.schemaPrefix);
 		this.shardNamesByTable = shardNamesByTable;
 		this.viewDefinitionsByName = viewDefinitionsByName;
 		this.copiedFunctions = functions.containingOrCalling(String.join("|", regexForAnyOf(shardNamesByTable.keySet()),
 				regexForAnyOf(viewDefinitionsByName.keySet()), TERMINATE_BACKEND_FUNCTION));
+	}
+
+	// The lookahead only saves time: most characters can begin neither a keyword nor a name.
+	private static Pattern qualifiedNames(String prefix) {
+		return Pattern.compile("(?=[,fjui]|%1$s)((?:\\b(?:from|join|update|into|using)\\s|,)[\\s(]*)?(?<![\\w.])%1$s(\\w+)"
+			.formatted(Pattern.quote(prefix)), Pattern.CASE_INSENSITIVE);
 	}
 
 	private String regexForAnyOf(Set<String> relations) {
@@ -82,17 +93,15 @@ final class ShardNames {
 	}
 
 	String rewriteStatement(String sql) {
-		return SqlText.rewriteCode(sql, (code) -> rewrite(code, SqlStatement.DEFAULT_SCHEMA + "."));
+		return SqlText.rewriteCode(sql, (code) -> rewrite(code, NAMES_IN_STATEMENTS));
 	}
 
 	String rewriteFunctionBody(String body) {
-		return SqlText.rewriteCode(SqlText.withoutComments(body), (code) -> rewrite(code, this.schemaPrefix)
+		return SqlText.rewriteCode(SqlText.withoutComments(body), (code) -> rewrite(code, this.namesInFunctions)
 			.replace(TERMINATE_BACKEND_FUNCTION, generatedFunctionName("terminate")));
 	}
 
-	private String rewrite(String sql, String writtenPrefix) {
-		Pattern names = Pattern.compile("((?:\\b(?:from|join|update|into|using)\\s|,)[\\s(]*)?(?<![\\w.])"
-				+ Pattern.quote(writtenPrefix) + "(\\w+)", Pattern.CASE_INSENSITIVE);
+	private String rewrite(String sql, Pattern names) {
 		return names.matcher(sql).replaceAll((match) -> {
 			String precedingKeyword = match.group(1);
 			String name = match.group(2);
