@@ -105,7 +105,11 @@ class BacklogDocsIntegrationTests {
 		enqueueAll("order", 1_000, EnqueueOptions.defaults());
 		enqueueAll("order", 1_000, EnqueueOptions.defaults());
 		enqueueAll("order", 100, EnqueueOptions.defaults());
-		IntStream.range(0, 2_100).forEach((order) -> assertThat(this.node.runNext()).isPresent());
+		for (int claim = 0; claim < 21; claim++) {
+			this.loops.queue("default").claim(100).forEach(this.loops.parts().runner()::run);
+			this.loops.recordResults();
+		}
+		assertThat(count("order", JobState.WAITING)).isEqualTo(2_100);
 		this.node.conductor().emit("restocked", "tea");
 		this.loops.dispatchEvents();
 		this.database.clock().advance(Duration.ofMinutes(2));

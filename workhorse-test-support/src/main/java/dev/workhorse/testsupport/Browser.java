@@ -11,6 +11,7 @@ import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.io.ClassPathResource;
@@ -44,6 +46,12 @@ public final class Browser implements AutoCloseable {
 	/** Otherwise each page starts a process, which compiles the scripts again. */
 	private static final List<String> FEWER_PROCESSES = List.of("--disable-site-isolation-trials",
 			"--disable-features=RenderDocument,BackForwardCache", "--enable-features=NetworkServiceInProcess2");
+
+	/** A page ends before the optimizing compilers pay off. */
+	private static final String SHORT_LIVED_SCRIPTS = "--js-flags=--max-opt=1 --min-semi-space-size=32 --no-flush-bytecode";
+
+	/** Each look at a page lays it out, so a wait looks less often than at a database. */
+	private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
 	private static final ObjectMapper json = new ObjectMapper();
 
@@ -69,7 +77,7 @@ public final class Browser implements AutoCloseable {
 		List<String> command = new ArrayList<>(List.of(executable().orElseThrow(), "--headless=new", "--no-sandbox",
 				"--disable-gpu", "--no-first-run", "--remote-debugging-port=0", "--user-data-dir=" + this.profile));
 		command.addAll(FEWER_PROCESSES);
-		command.add("about:blank");
+		command.addAll(List.of(SHORT_LIVED_SCRIPTS, "about:blank"));
 		this.process = new ProcessBuilder(command).redirectErrorStream(true).start();
 		this.socket = HttpClient.newHttpClient().newWebSocketBuilder().buildAsync(tab(), new Answers()).join();
 		for (String domain : List.of("Page", "Runtime", "Log")) {
@@ -155,11 +163,14 @@ public final class Browser implements AutoCloseable {
 	 */
 	public String awaitText(String text) {
 		// The page shows clocks, so its text always seems to make progress.
-		return Polling.await("the page to say '" + text + "'")
-			.atMost(Polling.TIMEOUT.multipliedBy(2))
+		return await("the page to say '" + text + "'").atMost(Polling.TIMEOUT.multipliedBy(2))
 			.failFast(
 					() -> assertThat(this.complaints).noneMatch((complaint) -> complaint.contains("exceptionDetails")))
 			.until(this::text, (shown) -> shown.contains(text));
+	}
+
+	private static ConditionFactory await(String description) {
+		return Polling.await(description).pollInterval(POLL_INTERVAL);
 	}
 
 	/**
@@ -181,7 +192,7 @@ public final class Browser implements AutoCloseable {
 	 * number.
 	 */
 	public void click(String text) throws Exception {
-		Polling.await("a button '" + text + "'").until(() -> {
+		await("a button '" + text + "'").until(() -> {
 			try {
 				return run(
 						"""
@@ -251,7 +262,7 @@ public final class Browser implements AutoCloseable {
 				  .filter((label) => label.checkVisibility() && label.innerText.trim().startsWith(%s))
 				  .some(({ control }) => (control.focus(), control === document.activeElement))"""
 			.formatted(json.writeValueAsString(label));
-		Polling.await("a field '" + label + "'").until(() -> run(script).asBoolean());
+		await("a field '" + label + "'").until(() -> run(script).asBoolean());
 	}
 
 	/**
@@ -267,9 +278,8 @@ public final class Browser implements AutoCloseable {
 	 * @return the message about it
 	 */
 	public String awaitMessage() {
-		return Polling.await("the action's result")
-			.until(() -> run("document.querySelector('.message').textContent").asText(),
-					(message) -> !message.isEmpty() && !message.startsWith("Working"));
+		return await("the action's result").until(() -> run("document.querySelector('.message').textContent").asText(),
+				(message) -> !message.isEmpty() && !message.startsWith("Working"));
 	}
 
 	/**

@@ -86,6 +86,7 @@ class NamesPageIntegrationTests {
 				(number, job) -> job.awaitSignal(AWKWARD, Integer.class, Duration.ofDays(1))));
 		shop = new SpringApplicationBuilder((stack == WebApplicationType.SERVLET) ? Servlet.class : Reactive.class)
 			.web(stack)
+			.initializers(CachedPageFiles::addTo)
 			.properties(TestJobStore.properties(database))
 			.properties("server.port=0", "spring.main.banner-mode=off", "spring.flyway.enabled=false",
 					"spring.liquibase.enabled=false", "management.endpoints.web.exposure.include=workhorse",

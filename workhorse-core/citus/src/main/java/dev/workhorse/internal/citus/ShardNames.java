@@ -64,10 +64,12 @@ final class ShardNames {
 				regexForAnyOf(viewDefinitionsByName.keySet()), TERMINATE_BACKEND_FUNCTION));
 	}
 
-	// The lookahead only saves time: most characters can begin neither a keyword nor a name.
+	// The lookahead only saves time: most characters can begin neither a keyword nor a
+	// name.
 	private static Pattern qualifiedNames(String prefix) {
-		return Pattern.compile("(?=[,fjui]|%1$s)((?:\\b(?:from|join|update|into|using)\\s|,)[\\s(]*)?(?<![\\w.])%1$s(\\w+)"
-			.formatted(Pattern.quote(prefix)), Pattern.CASE_INSENSITIVE);
+		return Pattern
+			.compile("(?=[,fjui]|%1$s)((?:\\b(?:from|join|update|into|using)\\s|,)[\\s(]*)?(?<![\\w.])%1$s(\\w+)"
+				.formatted(Pattern.quote(prefix)), Pattern.CASE_INSENSITIVE);
 	}
 
 	private String regexForAnyOf(Set<String> relations) {
