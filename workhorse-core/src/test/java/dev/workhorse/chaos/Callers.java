@@ -32,7 +32,7 @@ final class Callers {
 
 	private final List<Traffic> traffic;
 
-	private final Duration pause;
+	private volatile Duration pause;
 
 	private final Requests requests = new Requests();
 
@@ -89,6 +89,20 @@ final class Callers {
 			int turn = this.calls.getAndIncrement() / CALLS_IN_A_ROW;
 			this.traffic.get(turn % this.traffic.size()).call(caller);
 			LockSupport.parkNanos(this.pause.toNanos());
+		}
+	}
+
+	/**
+	 * Call only ten times a second on each thread, while something needs the processor.
+	 */
+	void slowDownDuring(Runnable work) {
+		Duration usual = this.pause;
+		this.pause = Duration.ofMillis(100);
+		try {
+			work.run();
+		}
+		finally {
+			this.pause = usual;
 		}
 	}
 

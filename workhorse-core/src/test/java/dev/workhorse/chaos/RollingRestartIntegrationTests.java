@@ -51,8 +51,11 @@ class RollingRestartIntegrationTests {
 				ChildJvm old = nodes[restart % 2];
 				old.terminate();
 				assertThat(old.exitCode()).isEqualTo(143);
-				nodes[restart % 2] = start(all);
-				nodes[restart % 2].awaitLine("working");
+				ChildJvm next = start(all);
+				nodes[restart % 2] = next;
+				// at the full rate, jobs pile up for as long as a JVM takes to start
+				callers.slowDownDuring(() -> next.awaitLine("working"));
+				callers.awaitEachKind();
 			}
 			callers.stop();
 			Polling.await("end of all jobs").until(() -> database.count("job_run") == 0);
