@@ -59,8 +59,8 @@ class QuestionsPageIntegrationTests {
 		worker = Workhorse.builder(page.bean(DataSource.class))
 			.handler(HandlerDefinition.of("support.agent", Object.class, (ticket, job) -> {
 				Duration days = Duration.ofDays(3);
-				Decision first = job.ask("refund-1", new Refund(MARKUP, "A-1001", "DE89"), Decision.class, days);
-				Decision second = job.ask("refund-2", new Refund(MARKUP, "A-2002", "DE89"), Decision.class, days);
+				Decision first = job.ask("refund-1", new Refund(MARKUP, "A-1001", "DE89", null), Decision.class, days);
+				Decision second = job.ask("refund-2", new Refund(MARKUP, "A-2002", "DE89", null), Decision.class, days);
 				return first.euros() + " and " + second.euros();
 			}))
 			.build();
@@ -164,6 +164,14 @@ class QuestionsPageIntegrationTests {
 		assertThat(answer(second, "{'euros': 2}")).contains("timed-out");
 	}
 
+	@Test
+	void nullMemberOfAQuestionIsShown() throws Exception {
+		UUID job = enqueue();
+		awaitQuestion(job, "refund-1");
+		assertThat(send(request("signal-waits/" + job))).contains("\"voucher\":null");
+		assertThat(page.open("job/" + job).awaitText("A-1001")).containsPattern("voucher\\s+null");
+	}
+
 	private static UUID enqueue() {
 		return page.bean(Queue.class).enqueue("support.agent", Map.of("ticket", "T-17"));
 	}
@@ -196,7 +204,7 @@ class QuestionsPageIntegrationTests {
 		return response.statusCode() + " " + response.body();
 	}
 
-	record Refund(String customer, String order, String iban) {
+	record Refund(String customer, String order, String iban, String voucher) {
 	}
 
 	record Decision(int euros) {

@@ -13,6 +13,6 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 @Retention(RetentionPolicy.RUNTIME)
 @JacksonAnnotationsInside
 @JsonInclude(value = Include.USE_DEFAULTS, content = Include.ALWAYS)
-@interface KeepsNulls {
+public @interface KeepsNulls {
 
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 
+import dev.workhorse.autoconfigure.internal.endpoint.descriptor.KeepsNulls;
 import dev.workhorse.autoconfigure.internal.endpoint.route.ValueMasker;
 import dev.workhorse.internal.operations.attention.Advice;
 import dev.workhorse.internal.operations.attention.HeldIssues;
@@ -93,10 +94,10 @@ public final class BlockedReasons {
 	 * @param page the period of a rate, and who has overridden a limit until when; or why
 	 * a job is held, and what to do
 	 */
-	public record BlockedReason(String kind, @Nullable String queue, @Nullable String name, @Nullable Object filter,
-			@Nullable Object concurrencyKey, @Nullable Integer limit, @Nullable UUID jobId, @Nullable Instant until,
-			@Nullable Long count, boolean capped, @Nullable Long total, boolean group,
-			@Nullable Map<String, String> page) {
+	public record BlockedReason(String kind, @Nullable String queue, @Nullable String name,
+			@KeepsNulls @Nullable Object filter, @Nullable Object concurrencyKey, @Nullable Integer limit,
+			@Nullable UUID jobId, @Nullable Instant until, @Nullable Long count, boolean capped, @Nullable Long total,
+			boolean group, @Nullable Map<String, String> page) {
 	}
 
 }
