@@ -61,8 +61,8 @@ final class Cancellations {
 	/** A handler that was told of its cancellation ends as if it had thrown. */
 	static Claim.Result resultOfReturn(World world, Claim claim) {
 		boolean told = claim.held.wasToldOfCancellation();
-		Violation.require((told) ? claim.held.isCancelled() : !claim.cleansUp,
-				"A handler that has seen isCancelled() was told, and no handler is told without a cancellation", claim);
+		Violation.require((told) ? claim.cleansUp || claim.job.interruptRequested : !claim.cleansUp,
+				"A handler that has seen isCancelled() was told, and any other only by an interrupt", claim);
 		if (told) {
 			world.reached("cancelled handler returns");
 		}

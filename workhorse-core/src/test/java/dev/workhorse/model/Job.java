@@ -67,6 +67,8 @@ final class Job {
 
 	boolean cancelRequested;
 
+	boolean interruptRequested;
+
 	/** Whether it has begun in its ordered group, which must now wait until it ends. */
 	boolean holdsGroup;
 

@@ -58,6 +58,7 @@ final class Operators {
 					: jobs.cancel(job.id, World.AUDIT);
 			return () -> {
 				Violation.expect(cancel(world, job), outcome, "outcome of cancel", job);
+				job.interruptRequested |= this.interrupt && outcome == CancelOutcome.REQUESTED;
 				world.reached("cancel " + outcome);
 			};
 		}
