@@ -106,8 +106,7 @@ class BacklogDocsIntegrationTests {
 		enqueueAll("order", 1_000, EnqueueOptions.defaults());
 		enqueueAll("order", 100, EnqueueOptions.defaults());
 		for (int claim = 0; claim < 21; claim++) {
-			this.loops.queue("default").claim(100).forEach(this.loops.parts().runner()::run);
-			this.loops.recordResults();
+			this.loops.finish(this.loops.queue("default").claim(100));
 		}
 		assertThat(count("order", JobState.WAITING)).isEqualTo(2_100);
 		this.node.conductor().emit("restocked", "tea");

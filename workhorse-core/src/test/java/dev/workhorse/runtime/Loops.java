@@ -21,6 +21,7 @@ import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.recurring.RecurringDispatcher;
 import dev.workhorse.internal.worker.NodeParts;
+import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.dispatch.SteppedQueue;
 import dev.workhorse.internal.worker.lease.Heartbeat;
 import dev.workhorse.internal.worker.poll.EventDispatcher;
@@ -156,6 +157,14 @@ public final class Loops {
 
 	public void heartbeat() {
 		step(Heartbeat.class);
+	}
+
+	/**
+	 * Run the handlers of claimed jobs on the caller's thread, and store their results.
+	 */
+	public void finish(List<Attempt> attempts) {
+		attempts.forEach(this.parts.runner()::run);
+		recordResults();
 	}
 
 	public void recordResults() {

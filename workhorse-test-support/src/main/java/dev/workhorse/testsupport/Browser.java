@@ -12,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -43,13 +42,6 @@ public final class Browser implements AutoCloseable {
 	private static final List<String> NAMES = List.of("chromium-headless-shell", "chromium", "chromium-browser",
 			"google-chrome", "chrome");
 
-	/** Otherwise each page starts a process, which compiles the scripts again. */
-	private static final List<String> FEWER_PROCESSES = List.of("--disable-site-isolation-trials",
-			"--disable-features=RenderDocument,BackForwardCache", "--enable-features=NetworkServiceInProcess2");
-
-	/** A page ends before the optimizing compilers pay off. */
-	private static final String SHORT_LIVED_SCRIPTS = "--js-flags=--max-opt=1 --min-semi-space-size=32 --no-flush-bytecode";
-
 	/** Each look at a page lays it out, so a wait looks less often than at a database. */
 	private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
@@ -74,10 +66,13 @@ public final class Browser implements AutoCloseable {
 	 */
 	public Browser() throws Exception {
 		this.profile = Files.createTempDirectory("browser");
-		List<String> command = new ArrayList<>(List.of(executable().orElseThrow(), "--headless=new", "--no-sandbox",
-				"--disable-gpu", "--no-first-run", "--remote-debugging-port=0", "--user-data-dir=" + this.profile));
-		command.addAll(FEWER_PROCESSES);
-		command.addAll(List.of(SHORT_LIVED_SCRIPTS, "about:blank"));
+		List<String> command = List.of(executable().orElseThrow(), "--headless=new", "--no-sandbox", "--disable-gpu",
+				"--no-first-run", "--remote-debugging-port=0", "--user-data-dir=" + this.profile,
+				// Otherwise each page starts a process, which compiles the scripts again.
+				"--disable-site-isolation-trials", "--disable-features=RenderDocument,BackForwardCache",
+				"--enable-features=NetworkServiceInProcess2",
+				// A page ends before the optimizing compilers pay off.
+				"--js-flags=--max-opt=1 --min-semi-space-size=32 --no-flush-bytecode", "about:blank");
 		this.process = new ProcessBuilder(command).redirectErrorStream(true).start();
 		this.socket = HttpClient.newHttpClient().newWebSocketBuilder().buildAsync(tab(), new Answers()).join();
 		for (String domain : List.of("Page", "Runtime", "Log")) {

@@ -109,11 +109,6 @@ abstract class AbstractSteppedWorkersTests extends AbstractStoreTests {
 		return attempts.stream().map(Attempt::jobId).toList();
 	}
 
-	static void finish(Loops worker, List<Attempt> attempts) {
-		attempts.forEach(worker.parts().runner()::run);
-		worker.recordResults();
-	}
-
 	/** Collect what a node tells the other nodes from now on. */
 	static List<String> hintsOf(Workhorse node) {
 		List<String> hints = new ArrayList<>();

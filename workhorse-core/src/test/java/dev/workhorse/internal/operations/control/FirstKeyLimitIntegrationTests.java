@@ -99,7 +99,7 @@ class FirstKeyLimitIntegrationTests extends AbstractSteppedWorkersTests {
 	void probeObeys() {
 		Loops worker = worker((node) -> node.pauseAfterFailures("default", 2));
 		List.of(1, 2).forEach((failure) -> enqueue("call", NOW.maxAttempts(1)));
-		finish(worker, claim(worker, "default"));
+		worker.finish(claim(worker, "default"));
 		worker.parts().pauses().storeBreakerOpening("default");
 		database.clock().advance(HOUR);
 		worker.poll();
@@ -155,7 +155,7 @@ class FirstKeyLimitIntegrationTests extends AbstractSteppedWorkersTests {
 	/** Run jobs until none may start, and count them. */
 	private static int runAll(Loops worker) {
 		List<Attempt> started = claim(worker, "default");
-		finish(worker, started);
+		worker.finish(started);
 		return (started.isEmpty()) ? 0 : started.size() + runAll(worker);
 	}
 

@@ -138,7 +138,7 @@ class MovedKeysIntegrationTests extends AbstractSteppedWorkersTests {
 		List<Attempt> running = claim(worker, "other");
 		UUID next = invoke("work", key);
 		assertThat(claim(worker, "default")).isEmpty();
-		finish(worker, running);
+		worker.finish(running);
 		worker.poll();
 		assertThat(ids(claim(worker, "default"))).containsExactly(next);
 	}
@@ -169,7 +169,7 @@ class MovedKeysIntegrationTests extends AbstractSteppedWorkersTests {
 	void erasureRemovesTheConcurrencyKeyFromTheStartsInAnEarlierQueue() {
 		Loops worker = worker((node) -> node.limitRatePerKey("default", 5, DAY));
 		UUID job = enqueue("call", TWICE.concurrencyKey("acme"));
-		finish(worker, claim(worker, "default"));
+		worker.finish(claim(worker, "default"));
 		this.jobs.move(job, "other", ADA);
 		assertThat(database.count("start_log")).isOne();
 		this.jobs.erase(JobSearch.all().withConcurrencyKey("acme"), ADA);

@@ -63,7 +63,7 @@ class PriorityChangesIntegrationTests extends AbstractSteppedWorkersTests {
 		assertThat(node.jobs().changePriority(job, 5, ADA)).isTrue();
 		assertThat(hints).doesNotContain("revoke");
 		enqueue("work", NOW.priority(4));
-		finish(worker, running);
+		worker.finish(running);
 		assertThat(job(job)).returns(JobState.SCHEDULED, JobDetails::state).returns(1, JobDetails::attempt);
 		database.clock().advance(HOUR);
 		worker.poll();

@@ -144,7 +144,7 @@ class TwoKeyRatesIntegrationTests extends AbstractSteppedWorkersTests {
 	private List<Integer> startsEvery(Duration interval, Loops worker) {
 		return IntStream.range(0, 4).mapToObj((round) -> {
 			List<Attempt> started = claim(worker, "default");
-			finish(worker, started);
+			worker.finish(started);
 			cleanUpAfter(interval);
 			return started.size();
 		}).toList();
