@@ -26,10 +26,10 @@ final class Jackson2WholeNumbers extends DelegatingDeserializer {
 
 	@Override
 	public @Nullable Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
-		if (!parser.hasToken(JsonToken.START_ARRAY)) {
-			refuseFraction(parser, context);
+		if (!parser.hasToken(JsonToken.START_ARRAY) && !parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT)) {
 			return super.deserialize(parser, context);
 		}
+		refuseFraction(parser, context);
 		return super.deserialize(new JsonParserDelegate(parser) {
 
 			@Override
@@ -37,6 +37,14 @@ final class Jackson2WholeNumbers extends DelegatingDeserializer {
 				JsonToken token = parser.nextToken();
 				refuseFraction(parser, context);
 				return token;
+			}
+
+			// Jackson checks the range, but may round the number to a double.
+			@Override
+			public long getValueAsLong() throws IOException {
+				long rounded = parser.getValueAsLong();
+				return (parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT)) ? parser.getDecimalValue().longValueExact()
+						: rounded;
 			}
 
 		}, context);

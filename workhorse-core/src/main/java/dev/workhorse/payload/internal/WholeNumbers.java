@@ -2,7 +2,11 @@ package dev.workhorse.payload.internal;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Refuses to read a stored number with a fraction as a whole number. Jackson would cut
@@ -14,7 +18,8 @@ public final class WholeNumbers {
 	public static final String REFUSAL = "the number has a fraction, which a whole number would lose";
 
 	private static final Set<Class<?>> TYPES = Set.of(byte.class, short.class, int.class, long.class, Byte.class,
-			Short.class, Integer.class, Long.class, BigInteger.class, short[].class, int[].class, long[].class);
+			Short.class, Integer.class, Long.class, BigInteger.class, OptionalInt.class, OptionalLong.class,
+			AtomicInteger.class, AtomicLong.class, short[].class, int[].class, long[].class);
 
 	private WholeNumbers() {
 	}
