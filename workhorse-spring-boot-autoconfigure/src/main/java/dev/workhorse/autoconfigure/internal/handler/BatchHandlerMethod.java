@@ -1,5 +1,6 @@
 package dev.workhorse.autoconfigure.internal.handler;
 
+import java.lang.reflect.AnnotatedParameterizedType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
@@ -16,7 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
+import org.springframework.validation.annotation.Validated;
 
 /**
  * Calls a {@link JobHandler @JobHandler} method that takes a batch.
@@ -56,13 +59,24 @@ record BatchHandlerMethod(JobHandlerMethod method) implements BatchHandler<Objec
 				: definition.linger(Bounds.duration("linger", annotation.linger()));
 	}
 
-	static void checkSignature(Method method, JobHandlerSignature signature, String description) {
+	static void checkSignature(Method method, Class<?> beanClass, JobHandlerSignature signature, String description) {
 		Class<?> returned = KotlinFunctions.valueType(method);
 		if (signature.parameters().size() > 1
 				|| !(ClassUtils.isVoidType(returned) || returned.getName().equals("kotlin.Unit"))) {
 			throw new StartupException(description + " takes a batch, so it can have no other parameter and no result",
 					"use context() and succeed(result) of each item", null);
 		}
+		if (AnnotatedElementUtils.hasAnnotation(beanClass, Validated.class) && hasValidInsideItem(method)) {
+			throw new StartupException(
+					description + " has @Valid inside JobItem, which the validator of a @Validated bean cannot read",
+					"write List<@Valid JobItem<YourPayload>>", null);
+		}
+	}
+
+	private static boolean hasValidInsideItem(Method method) {
+		return method.getAnnotatedParameterTypes()[0] instanceof AnnotatedParameterizedType list
+				&& list.getAnnotatedActualTypeArguments()[0] instanceof AnnotatedParameterizedType item
+				&& PayloadValidation.isAskedForInside(item);
 	}
 
 	@Override

@@ -60,7 +60,7 @@ final class JobHandlerMethod implements Handler<Object> {
 		this.runsInJobTransaction = annotation != null && annotation.transactional();
 		this.signature = JobHandlerSignature.of(method, beanClass, toString());
 		if (BatchHandlerMethod.itemType(this.signature.payloadType()) != null) {
-			BatchHandlerMethod.checkSignature(method, this.signature, toString());
+			BatchHandlerMethod.checkSignature(method, beanClass, this.signature, toString());
 		}
 		int payload = this.signature.payloadIndex();
 		this.validation = (payload >= 0)

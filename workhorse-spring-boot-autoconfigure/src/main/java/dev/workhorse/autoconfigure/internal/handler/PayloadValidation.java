@@ -6,6 +6,7 @@ import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.Parameter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
@@ -49,6 +50,15 @@ record PayloadValidation(Validator validator, Object[] hints) {
 			}
 		}
 		return null;
+	}
+
+	/**
+	 * Whether a type argument of the given type, at any depth, has {@code @Valid}.
+	 */
+	static boolean isAskedForInside(AnnotatedType type) {
+		List<Annotation> annotations = new ArrayList<>();
+		addThoseOfElements(type, annotations);
+		return annotations.stream().map(ValidationAnnotationUtils::determineValidationHints).anyMatch(Objects::nonNull);
 	}
 
 	private static void addThoseOfElements(AnnotatedType type, List<Annotation> annotations) {

@@ -31,6 +31,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.validation.Validator;
 import org.springframework.validation.annotation.Validated;
+import org.springframework.validation.beanvalidation.MethodValidationPostProcessor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
@@ -77,6 +78,22 @@ class BatchHandlerMethodIntegrationTests {
 				assertThat(jobs).map((job) -> node.jobs().find(job).orElseThrow().state())
 					.containsExactly(JobState.FAILED, JobState.SUCCEEDED);
 			});
+	}
+
+	@Test
+	void validInsideTheItemsOfAValidatedBeanIsRefusedWithACureThatWorks() {
+		ApplicationContextRunner validating = this.application.withBean(MethodValidationPostProcessor.class)
+			.withBean(Validator.class, BatchHandlerMethodIntegrationTests::validator);
+		validating.withBean(ValidInsideItems.class)
+			.run((context) -> assertThat(context).getFailure().hasStackTraceContaining("List<@Valid JobItem<"));
+		validating.withBean(ValidBeforeItems.class).run((context) -> {
+			Workhorse node = context.getBean(Workhorse.class);
+			List<UUID> jobs = List.of(node.queue().enqueue("verify", List.of()),
+					node.queue().enqueue("verify", List.of(1)));
+			node.runNext();
+			assertThat(jobs).map((job) -> node.jobs().find(job).orElseThrow().state())
+				.containsExactly(JobState.FAILED, JobState.SUCCEEDED);
+		});
 	}
 
 	@Test
@@ -133,6 +150,20 @@ class BatchHandlerMethodIntegrationTests {
 
 		@JobHandler(value = "check", batch = 10)
 		void check(List<JobItem<@Valid List<Long>>> items) {
+		}
+
+	}
+
+	@Validated
+	static class ValidInsideItems extends ValidItems {
+
+	}
+
+	@Validated
+	static class ValidBeforeItems {
+
+		@JobHandler(value = "verify", batch = 10)
+		void verify(List<@Valid JobItem<List<Long>>> items) {
 		}
 
 	}
