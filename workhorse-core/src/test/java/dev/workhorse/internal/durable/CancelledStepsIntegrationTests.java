@@ -1,8 +1,10 @@
 package dev.workhorse.internal.durable;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -183,6 +185,32 @@ class CancelledStepsIntegrationTests {
 			assertThat(ids).map(nodes::job)
 				.extracting(JobDetails::state, JobDetails::attempt)
 				.containsExactly(tuple(JobState.SUCCEEDED, 1), tuple(end, 1), tuple(JobState.SUCCEEDED, 1));
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, SUCCEEDED", "false, SCHEDULED" })
+	void cancellationExceptionSparesTheOtherItemsOnlyIfAJobWasCancelled(boolean cancelled, JobState end) {
+		List<String> sent = new ArrayList<>();
+		HandlerDefinition handler = HandlerDefinition.ofBatch(this.job.type, String.class, 10, (items) -> {
+			for (JobItem<String> item : items) {
+				if (item.payload().equals("bob")) {
+					if (cancelled) {
+						cancel(item.context());
+					}
+					throw new CancellationException("Cancelled: " + item.context().isCancelled());
+				}
+				sent.add(item.payload());
+				item.succeed(null);
+			}
+		});
+		List<UUID> ids = Stream.of("ada", "bob", "cy")
+			.map((customer) -> database.queue().enqueue(this.job.type, customer))
+			.toList();
+		try (Nodes nodes = new Nodes(database)) {
+			Nodes.runDue(nodes.start((node) -> node.manual().handler(handler)));
+			assertThat(nodes.job(ids.get(2))).returns(end, JobDetails::state).returns(1, JobDetails::attempt);
+			assertThat(sent).containsOnlyOnce("ada");
 		}
 	}
 
