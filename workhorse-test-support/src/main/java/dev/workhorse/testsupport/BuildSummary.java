@@ -6,10 +6,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -19,12 +18,12 @@ import org.w3c.dom.Element;
 import org.xml.sax.SAXException;
 
 /**
- * The last words of a build: its slowest test classes, the tests that were skipped, the
- * time of each kind, and the kinds that it left out.
+ * The last words of a build: the tests that were skipped, the time of the costliest
+ * classes and of each kind, and the kinds that it left out.
  */
 public final class BuildSummary {
 
-	private static final int SLOWEST = 10;
+	private static final int COSTLIEST = 10;
 
 	/** A report of a nested module lies this deep. */
 	private static final int MAX_DEPTH = 5;
@@ -50,7 +49,9 @@ public final class BuildSummary {
 		Path root = Path.of(args[0]);
 		Instant start = Instant.parse(args[1]);
 		List<String> lines = new ArrayList<>(describeTests(root, start));
-		lines.addAll(describeKinds(root, start));
+		List<KindTime> times = readTimes(root, start);
+		lines.addAll(describeClasses(times));
+		lines.addAll(describeKinds(times));
 		lines.addAll(describeOmissions(args[2].substring("groups=".length())));
 		lines.forEach(System.out::println);
 	}
@@ -62,13 +63,8 @@ public final class BuildSummary {
 			reports.add(Report.read(file));
 		}
 		List<String> lines = new ArrayList<>();
-		lines.add("%d tests ran. The slowest classes:"
+		lines.add("%d tests ran."
 			.formatted(reports.stream().mapToInt((report) -> report.tests() - report.skipped()).sum()));
-		reports.stream()
-			.sorted(Comparator.comparingDouble(Report::seconds).reversed())
-			.limit(SLOWEST)
-			.forEach((report) -> lines
-				.add(String.format(Locale.ROOT, "  %6.1f s  %s", report.seconds(), report.name())));
 		List<Report> incomplete = reports.stream().filter((report) -> report.skipped() > 0).toList();
 		if (!incomplete.isEmpty()) {
 			lines.add("Skipped, because this machine lacks something that they need (see docs/contributing/tests.md):");
@@ -77,22 +73,35 @@ public final class BuildSummary {
 		return lines;
 	}
 
-	static List<String> describeKinds(Path root, Instant start) throws IOException {
-		Map<String, KindTime> times = new HashMap<>();
+	static List<KindTime> readTimes(Path root, Instant start) throws IOException {
+		List<KindTime> times = new ArrayList<>();
 		for (Path file : findReports(root, KindTime.FILES, start)) {
-			for (String line : Files.readAllLines(file)) {
-				KindTime time = KindTime.parse(line);
-				times.merge(time.kind(), time, KindTime::plus);
-			}
+			Files.readAllLines(file).forEach((line) -> times.add(KindTime.parse(line)));
 		}
-		List<String> lines = new ArrayList<>();
-		lines.add("The kinds of tests, summed over all JVMs, with the CPU time of their servers and processes:");
-		times.values()
+		return times;
+	}
+
+	static List<String> describeClasses(List<KindTime> times) {
+		return Stream
+			.concat(Stream.of("The costliest classes, with the CPU time of their servers and processes:"),
+					describeSums(times, KindTime::testClass).limit(COSTLIEST))
+			.toList();
+	}
+
+	static List<String> describeKinds(List<KindTime> times) {
+		return Stream
+			.concat(Stream.of("The kinds of tests, summed over all JVMs:"), describeSums(times, KindTime::kind))
+			.toList();
+	}
+
+	private static Stream<String> describeSums(List<KindTime> times, Function<KindTime, String> name) {
+		return times.stream()
+			.collect(Collectors.toMap(name, Function.identity(), KindTime::plus))
+			.values()
 			.stream()
-			.sorted(Comparator.comparing(KindTime::cpu).reversed())
-			.forEach((time) -> lines.add("  %6d s wall %6d s CPU  %s".formatted(time.wall().toSeconds(),
-					time.cpu().toSeconds(), time.kind())));
-		return lines;
+			.sorted(Comparator.comparing(KindTime::cpu).thenComparing(KindTime::wall).reversed())
+			.map((sum) -> "  %6d s wall %6d s CPU  %s".formatted(sum.wall().toSeconds(), sum.cpu().toSeconds(),
+					name.apply(sum)));
 	}
 
 	private static List<Path> findReports(Path root, String names, Instant start) throws IOException {
@@ -132,9 +141,8 @@ public final class BuildSummary {
 	 * @param name the class
 	 * @param tests how many tests it has
 	 * @param skipped how many of them were skipped
-	 * @param seconds how long it took
 	 */
-	private record Report(String name, int tests, int skipped, double seconds) {
+	private record Report(String name, int tests, int skipped) {
 
 		static Report read(Path file) throws IOException, ParserConfigurationException, SAXException {
 			Element suite = DocumentBuilderFactory.newInstance()
@@ -142,7 +150,7 @@ public final class BuildSummary {
 				.parse(file.toFile())
 				.getDocumentElement();
 			return new Report(suite.getAttribute("name"), suite.getElementsByTagName("testcase").getLength(),
-					suite.getElementsByTagName("skipped").getLength(), Double.parseDouble(suite.getAttribute("time")));
+					suite.getElementsByTagName("skipped").getLength());
 		}
 
 	}

@@ -9,13 +9,14 @@ import java.time.Duration;
 import java.util.UUID;
 
 /**
- * The time that tests of one kind have taken.
+ * The time that the tests of one kind in one class have taken.
  *
  * @param kind their tag
+ * @param testClass their top-level class
  * @param wall the real time
  * @param cpu the {@link CpuTime}
  */
-record KindTime(String kind, Duration wall, Duration cpu) {
+record KindTime(String kind, String testClass, Duration wall, Duration cpu) {
 
 	/** Matches the names of the files with these times. */
 	static final String FILES = "kinds-.*\\.csv";
@@ -24,18 +25,18 @@ record KindTime(String kind, Duration wall, Duration cpu) {
 
 	static KindTime parse(String line) {
 		String[] fields = line.split(",", -1);
-		return new KindTime(fields[0], Duration.parse(fields[1]), Duration.parse(fields[2]));
+		return new KindTime(fields[0], fields[1], Duration.parse(fields[2]), Duration.parse(fields[3]));
 	}
 
 	KindTime plus(KindTime other) {
-		return new KindTime(this.kind, this.wall.plus(other.wall), this.cpu.plus(other.cpu));
+		return new KindTime(this.kind, this.testClass, this.wall.plus(other.wall), this.cpu.plus(other.cpu));
 	}
 
 	void appendTo(Path directory) {
 		try {
 			Files.writeString(Files.createDirectories(directory).resolve(FILE_OF_THIS_JVM),
-					"%s,%s,%s%n".formatted(this.kind, this.wall, this.cpu), StandardOpenOption.CREATE,
-					StandardOpenOption.APPEND);
+					"%s,%s,%s,%s%n".formatted(this.kind, this.testClass, this.wall, this.cpu),
+					StandardOpenOption.CREATE, StandardOpenOption.APPEND);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);

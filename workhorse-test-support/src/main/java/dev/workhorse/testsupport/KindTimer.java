@@ -12,7 +12,7 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Records how long the tests of each {@link Kind} take in this JVM, for the
+ * Records how long the tests of each class and {@link Kind} take in this JVM, for the
  * {@link BuildSummary}. JUnit finds it as a service.
  */
 public final class KindTimer implements TestExecutionListener {
@@ -24,7 +24,7 @@ public final class KindTimer implements TestExecutionListener {
 
 	private final Path directory;
 
-	private @Nullable String kind;
+	private @Nullable Running running;
 
 	private long startNanos;
 
@@ -40,7 +40,8 @@ public final class KindTimer implements TestExecutionListener {
 	public synchronized void executionStarted(TestIdentifier test) {
 		// engines have no parent and no tags
 		if (test.getParentId().isPresent()) {
-			switchTo(test.getTags().stream().map(TestTag::getName).sorted().findFirst().orElse(UNTAGGED));
+			String kind = test.getTags().stream().map(TestTag::getName).sorted().findFirst().orElse(UNTAGGED);
+			switchTo(new Running(kind, test.getUniqueIdObject().getSegments().get(1).getValue()));
 		}
 	}
 
@@ -49,18 +50,27 @@ public final class KindTimer implements TestExecutionListener {
 		switchTo(null);
 	}
 
-	private void switchTo(@Nullable String next) {
-		if (Objects.equals(this.kind, next)) {
+	private void switchTo(@Nullable Running next) {
+		if (Objects.equals(this.running, next)) {
 			return;
 		}
-		if (this.kind != null) {
+		if (this.running != null) {
 			Duration cpu = CpuTime.total();
-			new KindTime(this.kind, Duration.ofNanos(System.nanoTime() - this.startNanos),
-					cpu.minus(recordedCpu.getAndSet(cpu)))
+			new KindTime(this.running.kind(), this.running.testClass(),
+					Duration.ofNanos(System.nanoTime() - this.startNanos), cpu.minus(recordedCpu.getAndSet(cpu)))
 				.appendTo(this.directory);
 		}
-		this.kind = next;
+		this.running = next;
 		this.startNanos = System.nanoTime();
+	}
+
+	/**
+	 * The tests that the time is charged to.
+	 *
+	 * @param kind their tag
+	 * @param testClass their top-level class
+	 */
+	private record Running(String kind, String testClass) {
 	}
 
 }

@@ -22,14 +22,14 @@ class BuildSummaryTests {
 	private Path root;
 
 	@Test
-	void slowestAndSkippedClassesOfThisBuildAreNamed() throws Exception {
-		report("core", "Quick", 0.25, "<testcase/><testcase><skipped/></testcase>", START);
-		report("core/nested", "Slow", 12, "<testcase/><testcase/>", START.plusSeconds(1));
-		report("core", "OfAnEarlierBuild", 99, "<testcase/>", START.minusSeconds(1));
+	void testsOfThisBuildAreCountedAndSkippedOnesNamed() throws Exception {
+		report("core", "Quick", "<testcase/><testcase><skipped/></testcase>", START);
+		report("core/nested", "Slow", "<testcase/><testcase/>", START.plusSeconds(1));
+		report("core", "OfAnEarlierBuild", "<testcase/>", START.minusSeconds(1));
 		assertThat(BuildSummary.describeTests(this.root, START)).map(String::strip)
-			.startsWith("3 tests ran. The slowest classes:", "12.0 s  Slow", "0.3 s  Quick")
+			.startsWith("3 tests ran.")
 			.endsWith("1  Quick")
-			.hasSize(5);
+			.hasSize(3);
 	}
 
 	@Test
@@ -44,10 +44,10 @@ class BuildSummaryTests {
 		assertThat(BuildSummary.describeOmissions("")).containsExactly("This build left out no kind of test.");
 	}
 
-	private void report(String module, String name, double seconds, String tests, Instant written) throws IOException {
+	private void report(String module, String name, String tests, Instant written) throws IOException {
 		Path file = Files.createDirectories(this.root.resolve(module + "/target/surefire-reports"))
 			.resolve("TEST-" + name + ".xml");
-		Files.writeString(file, "<testsuite name='%s' time='%s'>%s</testsuite>".formatted(name, seconds, tests));
+		Files.writeString(file, "<testsuite name='%s'>%s</testsuite>".formatted(name, tests));
 		Files.setLastModifiedTime(file, FileTime.from(written));
 	}
 

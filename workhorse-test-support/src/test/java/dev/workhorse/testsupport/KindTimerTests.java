@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,19 +30,31 @@ class KindTimerTests {
 			.execute(LauncherDiscoveryRequestBuilder.request()
 				.selectors(DiscoverySelectors.selectClass(Sample.class))
 				.build(), new KindTimer(reports("core")));
-		assertThat(BuildSummary.describeKinds(this.root, Instant.EPOCH).stream().skip(1))
-			.map((line) -> line.substring(line.indexOf("CPU") + 3).strip())
-			.containsExactlyInAnyOrder("(no tag)", Kind.COST);
+		assertThat(BuildSummary.readTimes(this.root, Instant.EPOCH))
+			.allMatch((time) -> time.testClass().equals(Sample.class.getName()))
+			.map(KindTime::kind)
+			.containsOnly("(no tag)", Kind.COST);
 	}
 
 	@Test
-	void timesOfAllModulesAreAddedAndTheCostliestKindComesFirst() throws IOException {
-		new KindTime(Kind.COST, Duration.ofSeconds(90), Duration.ofSeconds(4)).appendTo(reports("core"));
-		new KindTime(Kind.DOCS, Duration.ofSeconds(1), Duration.ofSeconds(2)).appendTo(reports("core"));
-		new KindTime(Kind.DOCS, Duration.ofSeconds(10), Duration.ofSeconds(3)).appendTo(reports("starter"));
-		assertThat(BuildSummary.describeKinds(this.root, Instant.EPOCH).stream().skip(1))
-			.map((line) -> line.strip().replaceAll(" +", " "))
-			.containsExactly("11 s wall 5 s CPU docs", "90 s wall 4 s CPU cost");
+	void timesOfAllModulesAreAddedAndTheCostliestComesFirst() throws IOException {
+		record("core", Kind.COST, "Plans", 90, 4);
+		record("core", Kind.DOCS, "Plans", 1, 2);
+		record("starter", Kind.DOCS, "Guide", 10, 3);
+		List<KindTime> times = BuildSummary.readTimes(this.root, Instant.EPOCH);
+		assertThat(rows(BuildSummary.describeKinds(times))).containsExactly("11 s wall 5 s CPU docs",
+				"90 s wall 4 s CPU cost");
+		assertThat(rows(BuildSummary.describeClasses(times))).containsExactly("91 s wall 6 s CPU Plans",
+				"10 s wall 3 s CPU Guide");
+	}
+
+	private void record(String module, String kind, String testClass, int wallSeconds, int cpuSeconds) {
+		new KindTime(kind, testClass, Duration.ofSeconds(wallSeconds), Duration.ofSeconds(cpuSeconds))
+			.appendTo(reports(module));
+	}
+
+	private static List<String> rows(List<String> table) {
+		return table.stream().skip(1).map((line) -> line.strip().replaceAll(" +", " ")).toList();
 	}
 
 	private Path reports(String module) {
