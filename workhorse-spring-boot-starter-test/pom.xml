@@ -7,7 +7,7 @@
 	<parent>
 		<groupId>dev.workhorse</groupId>
 		<artifactId>workhorse-parent</artifactId>
-		<version>0.13.0</version>
+		<version>0.14.0-SNAPSHOT</version>
 	</parent>
 
 	<artifactId>workhorse-spring-boot-starter-test</artifactId>

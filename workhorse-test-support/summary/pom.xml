@@ -7,14 +7,14 @@
 	<parent>
 		<groupId>dev.workhorse</groupId>
 		<artifactId>workhorse-parent</artifactId>
-		<version>0.13.0</version>
+		<version>0.14.0-SNAPSHOT</version>
 		<relativePath>../../pom.xml</relativePath>
 	</parent>
 
 	<artifactId>workhorse-build-summary</artifactId>
 	<packaging>pom</packaging>
 	<name>Workhorse Build Summary</name>
-	<description>Ends a build with its slowest test classes and what it left out; not published</description>
+	<description>Ends a build with its costliest test classes and what it left out; not published</description>
 
 	<dependencies>
 		<dependency>

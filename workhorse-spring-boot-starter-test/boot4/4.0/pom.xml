@@ -7,7 +7,7 @@
 	<parent>
 		<groupId>dev.workhorse</groupId>
 		<artifactId>workhorse-boot4-class-path</artifactId>
-		<version>0.13.0</version>
+		<version>0.14.0-SNAPSHOT</version>
 	</parent>
 
 	<artifactId>workhorse-boot40-class-path</artifactId>

@@ -9,7 +9,7 @@ public final class Release {
 	 * The version in {@code pom.xml}. It is not read from the manifest, which shaded jars
 	 * and class directories lack.
 	 */
-	public static final String VERSION = "0.13.0";
+	public static final String VERSION = "0.14.0-SNAPSHOT";
 
 	private Release() {
 	}
