@@ -184,7 +184,7 @@ class FollowUpContractIntegrationTests {
 		assertThat(Debounce.reset("k", WINDOW).scope("s").maxDelay(WINDOW).isFollowUp()).isTrue();
 		assertThat(Debounce.reset("k", WINDOW).maxDelay(WINDOW).maxDelay()).isEqualTo(WINDOW);
 		assertThat(Debounce.preserve("k", WINDOW).scope("s").isFollowUp()).isTrue();
-		assertThat(Debounce.preserve("k", WINDOW).scope("s").followUp().key().scope()).isEqualTo("s");
+		assertThat(Debounce.preserve("k", WINDOW).scope("s").key().scope()).isEqualTo("s");
 		assertThat(this.dropping.isFollowUp()).isFalse();
 	}
 

@@ -13,10 +13,11 @@ import dev.workhorse.conductor.EmitOptions;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.conductor.InvokeRequest;
 import dev.workhorse.conductor.InvokeResult;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.DeadLetterFilter;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.CancelOutcome;
-import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.MoveOutcome;
@@ -204,7 +205,7 @@ class SharedKeysIntegrationTests {
 		for (Edit later : List.of(GLOBEX, ACME)) {
 			StoredState.SUCCEEDED.bringAbout(database.jdbc(), this.node.conductor().invoke(this.key, later, latest));
 		}
-		this.node.jobs().retryAll(DeadLetterFilter.all().ofType(this.key), this.key, ADA, false);
+		Internals.of(this.node).jobs().retryAll(DeadLetterFilter.all().ofType(this.key), this.key, ADA, false);
 		assertThat(this.nodes.job(letter).state()).isEqualTo(JobState.FAILED);
 	}
 

@@ -27,10 +27,10 @@ final class IssueLooks {
 	/** A real worker would add its own statements. */
 	private static final String ADD_WORKER = """
 			insert into workhorse.worker (
-			  id, name, queues, types, max_attempts, cancelled_retention_ms, slots, started_at, alive_until, parks_jobs,
+			  id, name, queues, types, max_attempts, cancelled_retention_ms, slots, started_at, alive_until, version,
 			  obeys_key_limits
 			)
-			values (gen_random_uuid(), 'node', '{default}', array[?], '{}', '{}', 10, now(), now() + interval '1 day', true, true)
+			values (gen_random_uuid(), 'node', '{default}', array[?], '{}', '{}', 10, now(), now() + interval '1 day', 'test', true)
 			""";
 
 	private final HikariDataSource session = new HikariDataSource();

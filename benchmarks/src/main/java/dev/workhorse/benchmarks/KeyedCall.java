@@ -35,7 +35,7 @@ enum KeyedCall {
 		switch (this) {
 			case IDEMPOTENCY -> enqueue(node, payload, EnqueueOptions.idempotencyKey(key));
 			case LATEST -> invoke(node, payload, InvokeOptions.latest(key));
-			case DEBOUNCE -> enqueue(node, payload, EnqueueOptions.debounce(Debounce.reset(key, WINDOW).followUp()));
+			case DEBOUNCE -> enqueue(node, payload, EnqueueOptions.debounce(Debounce.reset(key, WINDOW)));
 			case THROTTLE -> enqueue(node, payload, EnqueueOptions.throttle(Throttle.key(key, WINDOW)));
 			case WHILE_UNFINISHED -> enqueue(node, payload, EnqueueOptions.whileUnfinished(key));
 			case DEBOUNCE_SLOT -> invoke(node, payload, InvokeOptions.debounce(WINDOW, key));

@@ -116,12 +116,12 @@ schedule as (
 node as (
   insert into workhorse.worker (
     id, name, queues, types, max_attempts, cancelled_retention_ms, slots, started_at, alive_until, queue_limits,
-    obeys_key_limits
+    version, obeys_key_limits
   )
   select
     gen_random_uuid(), 'node-' || node, '{default,mail,import}', (select array_agg(distinct type) from seed), '{}', '{}',
     15, now(), now() + interval '9 days',
-    '{"default": {"concurrency": 5}, "mail": {"concurrency": 5}, "import": {"concurrency": 5}}', true
+    '{"default": {"concurrency": 5}, "mail": {"concurrency": 5}, "import": {"concurrency": 5}}', 'test', true
   from generate_series(1, 20) as node
   returning id, name
 ),

@@ -5,8 +5,8 @@ import java.util.List;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.internal.view.DeadLetterFilter;
 import dev.workhorse.operations.Audit;
-import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.testsupport.TestSeed;
 
 /**

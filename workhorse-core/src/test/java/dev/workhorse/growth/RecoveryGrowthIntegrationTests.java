@@ -2,8 +2,9 @@ package dev.workhorse.growth;
 
 import java.util.UUID;
 
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.DeadLetterFilter;
 import dev.workhorse.operations.Audit;
-import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.Tag;
@@ -55,7 +56,8 @@ class RecoveryGrowthIntegrationTests extends AbstractGrowthTests {
 	}
 
 	private long blocksForEachRetry(int jobs) {
-		return blocks(() -> assertThat(this.node.jobs().retryAll(DeadLetterFilter.all(), "request", AUDIT, false))
+		return blocks(() -> assertThat(
+				Internals.of(this.node).jobs().retryAll(DeadLetterFilter.all(), "request", AUDIT, false))
 			.isEqualTo(jobs)) / jobs;
 	}
 

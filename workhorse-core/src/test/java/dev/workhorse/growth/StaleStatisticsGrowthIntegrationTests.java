@@ -8,11 +8,11 @@ import java.util.stream.IntStream;
 
 import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.DeadLetterFilter;
 import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.internal.worker.poll.EventDispatcher;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
-import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
@@ -43,26 +43,6 @@ class StaleStatisticsGrowthIntegrationTests extends AbstractGrowthTests {
 		assertThat(large).allSatisfy((operation, blocks) -> assertThat(blocks).as(operation)
 			.isPositive()
 			.isLessThanOrEqualTo(small.get(operation) * 3 / 2));
-	}
-
-	@Test
-	void requestThatLooksForReadyJobsReadsNoOthersWithThePlannerSettingsOfAnApplication() {
-		assertFlat("blocks of a count of ready jobs", 500, (size) -> {
-			sql("analyze workhorse.job_run");
-			sql("set enable_seqscan = on; set enable_bitmapscan = on");
-			try {
-				Runnable count = () -> this.jdbc.queryForList("select workhorse.count_ready('default', 8)");
-				count.run();
-				seedJobs("later", size);
-				sql("""
-						insert into workhorse.job_run (job_id, queue, type, state, priority, run_at)
-						select id, queue, type, 'scheduled', 0, now() + interval '1 day' from workhorse.job""");
-				return blocks(count);
-			}
-			finally {
-				sql("set enable_seqscan = off; set enable_bitmapscan = off");
-			}
-		});
 	}
 
 	@Test

@@ -4,7 +4,7 @@ import java.util.UUID;
 
 import dev.workhorse.internal.api.SearchCriteria;
 import dev.workhorse.internal.operations.reports.Internals;
-import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.internal.view.DeadLetterFilter;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;

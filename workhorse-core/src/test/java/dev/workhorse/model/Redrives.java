@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.DeadLetterFilter;
 import dev.workhorse.operations.NotADeadLetterException;
 
 /** Starting dead letters over as new jobs. */
@@ -64,7 +65,9 @@ final class Redrives {
 		public void run(World world) {
 			Step.assume(!world.jobs(Recovery::isDead).isEmpty());
 			List<Job> open = new ArrayList<>(Recovery.openLetters(world));
-			long count = world.api().jobs().redriveAll(DeadLetterFilter.all(), "r" + this.request, World.AUDIT, false);
+			long count = Internals.of(world.api())
+				.jobs()
+				.redriveAll(DeadLetterFilter.all(), "r" + this.request, World.AUDIT, false);
 			List<Job> done = new ArrayList<>();
 			for (Store.Row row : world.newRows()) {
 				Job dead = world.jobs.get(row.redriveOf());

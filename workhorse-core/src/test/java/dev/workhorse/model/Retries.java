@@ -3,11 +3,12 @@ package dev.workhorse.model;
 import java.util.List;
 import java.util.Objects;
 
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.DeadLetterFilter;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
-import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobSearch;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.NotADeadLetterException;
 import dev.workhorse.operations.Retry;
 
@@ -162,7 +163,7 @@ final class Retries {
 	}
 
 	record RetryAll(int request, boolean prepared) implements Step {
-		private long send(Jobs jobs) {
+		private long send(OperatorJobs jobs) {
 			if (!this.prepared) {
 				return jobs.retryAll(DeadLetterFilter.all(), "r" + this.request, World.AUDIT, false);
 			}
@@ -178,7 +179,7 @@ final class Retries {
 				.stream()
 				.filter((job) -> !job.retryRequests.contains(this.request))
 				.toList();
-			long count = send(world.api().jobs());
+			long count = send(Internals.of(world.api()).jobs());
 			List<Job> jobs = world.store.read()
 				.stream()
 				.filter((row) -> row.state() == Job.State.PENDING || row.state() == Job.State.SUPERSEDED)

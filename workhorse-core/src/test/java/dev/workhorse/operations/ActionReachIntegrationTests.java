@@ -20,6 +20,7 @@ import dev.workhorse.conductor.Conductor;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.internal.operations.AbstractStoreTests;
+import dev.workhorse.internal.view.DeadLetterFilter;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.workflow.Workflows;

@@ -18,6 +18,9 @@ import dev.workhorse.StoredState;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.maintenance.RetentionSettings;
+import dev.workhorse.internal.view.DeadLetter;
+import dev.workhorse.internal.view.DeadLetterFilter;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Race;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +41,7 @@ class DeadLettersIntegrationTests {
 
 	private final String type = database.unique("dead");
 
-	private final Jobs jobs = database.jobs();
+	private final OperatorJobs jobs = database.jobs();
 
 	@Test
 	void redriveIsANewJobLinkedBothWaysAndLeavesTheOldOneAndItsKeyAlone() {

@@ -9,6 +9,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Idempotency;
 import dev.workhorse.StoredState;
 import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.internal.view.DeadLetterFilter;
 import dev.workhorse.internal.view.DeadLetterGroup;
 import dev.workhorse.internal.view.OperatorJobs;
 import org.junit.jupiter.api.Test;

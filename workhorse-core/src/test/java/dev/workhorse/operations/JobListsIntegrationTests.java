@@ -13,6 +13,7 @@ import dev.workhorse.Idempotency;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.Queue;
 import dev.workhorse.internal.api.Bounds;
+import dev.workhorse.internal.view.DeadLetterFilter;
 import dev.workhorse.internal.view.OperatorJobs;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;

@@ -18,6 +18,7 @@ import dev.workhorse.Queue;
 import dev.workhorse.StoredState;
 import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.maintenance.RetentionSettings;
+import dev.workhorse.internal.view.DeadLetterFilter;
 import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.KeyExplanation.Forecast;
 import dev.workhorse.testsupport.StatementCounter;

@@ -17,8 +17,7 @@ final class Version1Requests {
 		StoredRequests all = new StoredRequests();
 		all.enqueue("owned", "echo", EnqueueOptions.idempotency(Idempotency.key("owned").owner("tenant-1")));
 		all.enqueue("behind", "echo", EnqueueOptions.idempotencyKey("behind").queue("ordered").concurrencyKey("a"));
-		all.enqueue("follow-up", "long",
-				EnqueueOptions.debounce(Debounce.reset("followed", StoredRequests.HOUR).followUp()));
+		all.enqueue("follow-up", "long", EnqueueOptions.debounce(Debounce.reset("followed", StoredRequests.HOUR)));
 		all.invoke("latest", "long", InvokeOptions.latest("latest"));
 		return all;
 	}

@@ -38,7 +38,7 @@ final class Version2Calls {
 	static void work(Workhorse node) {
 		node.queue().enqueue("sleeping", "ahead", EnqueueOptions.defaults().queue("ordered").concurrencyKey("a"));
 		node.conductor().invoke("long", "outdated", InvokeOptions.latest("latest"));
-		Debounce followed = Debounce.reset("followed", StoredRequests.HOUR).followUp();
+		Debounce followed = Debounce.reset("followed", StoredRequests.HOUR);
 		node.jobs().runNow(node.queue().enqueue("long", "followed", EnqueueOptions.debounce(followed)), AUDIT);
 		Version2Requests.started().sendTo(node);
 	}

@@ -84,7 +84,7 @@ class ExplainByStateIntegrationTests {
 					FAILED_OCCURRENCE, HELD_OCCURRENCE, SUPERSEDED_OCCURRENCE ->
 				"accepted";
 		};
-		this.scene.options = EnqueueOptions.debounce(Debounce.reset("key", Scene.MINUTE).followUp());
+		this.scene.options = EnqueueOptions.debounce(Debounce.reset("key", Scene.MINUTE));
 		situation.arrange(this.scene);
 		assertForecastAndAnswer(KeyMode.DEBOUNCE, expected);
 	}
@@ -98,7 +98,7 @@ class ExplainByStateIntegrationTests {
 
 	@Test
 	void erasedJobRefusesAFollowUpWithinItsWindow() {
-		this.scene.options = EnqueueOptions.debounce(Debounce.reset("key", Scene.HOUR).followUp());
+		this.scene.options = EnqueueOptions.debounce(Debounce.reset("key", Scene.HOUR));
 		this.scene.apply(BulkAction.erase(), this.scene.delayed());
 		assertForecastAndAnswer(KeyMode.DEBOUNCE, "non-replaceable/not-pending");
 	}

@@ -4,8 +4,8 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.internal.view.DeadLetterFilter;
 import dev.workhorse.operations.BulkAction;
-import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.AutoClose;

@@ -8,9 +8,9 @@ import java.util.stream.Stream;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.internal.api.SearchCriteria;
+import dev.workhorse.internal.view.DeadLetter;
+import dev.workhorse.internal.view.DeadLetterFilter;
 import dev.workhorse.internal.view.JobCatalog;
-import dev.workhorse.operations.DeadLetter;
-import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;

@@ -20,12 +20,13 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.Subscription;
 import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.maintenance.RetentionSettings;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.DeadLetterFilter;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
-import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueuePart;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Workhorse;
@@ -136,7 +137,7 @@ class SteadySizeIntegrationTests {
 			this.clock.advance(MINUTE);
 		}
 		customers.forEach(this.node.recurringJobs()::remove);
-		Jobs jobs = this.node.jobs();
+		OperatorJobs jobs = Internals.of(this.node).jobs();
 		assertThat(jobs.redriveAll(DeadLetterFilter.all(), customers.get(0), AUDIT, false))
 			.isEqualTo(CUSTOMERS_PER_ROUND);
 		jobs.erase(JobSearch.all().matching(customers.get(0)), AUDIT);

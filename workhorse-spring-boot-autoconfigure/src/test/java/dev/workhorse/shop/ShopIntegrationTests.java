@@ -77,7 +77,7 @@ class ShopIntegrationTests {
 		shop.asAcme(() -> shop.bean(TransactionTemplate.class).execute((status) -> {
 			for (String text : List.of("old", "new")) {
 				this.queue.enqueue("book", new Orders.Note("debounced", text),
-						EnqueueOptions.debounce(Debounce.reset("d", Duration.ofMillis(10)).followUp()));
+						EnqueueOptions.debounce(Debounce.reset("d", Duration.ofMillis(10))));
 				conductor.invoke("book", new Orders.Note("latest", text), InvokeOptions.latest("l"));
 			}
 			return null;

@@ -57,8 +57,8 @@ public final class EarlierReleaseRequests {
 
 	/**
 	 * Remove the polymorphic {@link TypeIds} from the payload if this node's handler gets
-	 * the same value without them. Nodes of earlier releases can then run the job, and
-	 * recognize repeats of the request.
+	 * the same value without them. Earlier releases stored such a payload that way, so a
+	 * repeat equals their request.
 	 */
 	public JobDefinition withoutUnusedTypeIds(JobDefinition job) {
 		if (!this.hasher.mayHaveEarlierReleaseKeys()) {

@@ -10,7 +10,6 @@ import dev.workhorse.internal.api.SearchCriteria;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
-import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
@@ -71,6 +70,62 @@ public interface OperatorJobs extends Jobs {
 	 * @return the counts by job type
 	 */
 	Map<String, Long> countRetrying(Duration maxAge);
+
+	/**
+	 * List the dead letters that were not dismissed, the latest first.
+	 * @param filter the selection criteria
+	 * @param after the {@code next} cursor of the previous page, {@code null} for the
+	 * first page
+	 * @param max the maximum number of entries, 1 to 1,000
+	 * @return a page; 10,000 dead letters at most are scanned
+	 */
+	Page<DeadLetter> deadLetters(DeadLetterFilter filter, @Nullable String after, int max);
+
+	/**
+	 * Like {@link #prepareBulk}, for the dead letters that match a filter.
+	 * @param action a retry, a redrive or a dismissal
+	 * @param filter selects the dead letters
+	 * @return the count and the id of the prepared action
+	 * @throws dev.workhorse.InvalidRequestException if the action is for live jobs
+	 */
+	BulkProgress prepareRecovery(BulkAction action, DeadLetterFilter filter);
+
+	/**
+	 * {@linkplain #retry Retry} the dead letters that match a filter, oldest first. Skips
+	 * those that were dismissed, redriven or replaced by a newer job. Outside a
+	 * transaction it commits in several smaller transactions.
+	 * @param filter selects the dead letters
+	 * @param requestId makes the call safe to repeat: a repeat skips the jobs that this
+	 * id has retried; 1 to 512 UTF-8 bytes
+	 * @param audit the actor and the reason
+	 * @param dryRun whether to count only
+	 * @return how many jobs were, or would be, retried, including parents and children
+	 * outside the filter
+	 */
+	long retryAll(DeadLetterFilter filter, String requestId, Audit audit, boolean dryRun);
+
+	/**
+	 * {@linkplain #dismiss Dismiss} the dead letters that match a filter and were neither
+	 * redriven nor replaced by a newer job.
+	 * @param filter selects the dead letters
+	 * @param audit the actor and the reason
+	 * @param dryRun whether to count only
+	 * @return how many were, or would be, dismissed
+	 */
+	long dismissAll(DeadLetterFilter filter, Audit audit, boolean dryRun);
+
+	/**
+	 * {@linkplain #redrive(UUID, String, Audit) Redrive} the dead letters that match a
+	 * filter, oldest first. Skips those that were dismissed, redriven or replaced by a
+	 * newer job, and children whose parent is redriven. A repeat with the same request id
+	 * continues where the previous call stopped. Prefer {@link #retryAll}.
+	 * @param filter the selection criteria
+	 * @param requestId identifies this request, 1 to 256 UTF-8 bytes
+	 * @param audit the actor and the reason
+	 * @param dryRun whether to count only
+	 * @return how many were, or would be, run again
+	 */
+	long redriveAll(DeadLetterFilter filter, String requestId, Audit audit, boolean dryRun);
 
 	/**
 	 * Group dead letters as {@link #deadLetterGroups} does, and also by root cause.

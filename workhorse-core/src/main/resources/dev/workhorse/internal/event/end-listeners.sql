@@ -2,7 +2,6 @@
 -- - After ten minutes, if it has taken the place of the listener's nodes: it has a plain handler for the job type, or
 --   it is the same :application and works on the listener's queue.
 -- - Otherwise after 30 days, because the listener's own workers may only be down.
--- Workers of 0.12 do not declare their listeners, so a listener stays while one of them handles its job type.
 -- Locks: the declarations to delete; skips locked ones.
 -- Indexes: declaration_pk; it scans worker, which is small.
 with moment as materialized (
@@ -21,13 +20,6 @@ where declaration.kind = 'listener'
           then interval '10 minutes'
         else interval '30 days'
       end
-      and not exists (
-        select
-        from workhorse.worker as earlier
-        where starts_with(earlier.version, '0.12.')
-          and listener.name = any (earlier.types)
-          and earlier.alive_until > (select moment.at from moment) - interval '10 minutes'
-      )
     for update of listener skip locked
   ))
 returning declaration.name

@@ -2,11 +2,10 @@
 -- :declarer may only be down, so their settings end after 30 days. Any worker may end those with an empty declared_by.
 -- - A retention ends if this node has had another time for it for a whole lease, in which the other nodes could start.
 --   If this node has none, it ends only a time that is shorter than the default, so it never shortens a retention.
--- - The order of a queue ends if this node works on that queue without it. Workers of 0.12 declare nothing, so the
---   order stays while one of them has it.
+-- - The order of a queue ends if this node works on that queue without it.
 -- - A handler's retention ends if this node runs the job type without one.
 -- Locks: the declarations to delete; skips locked ones.
--- Indexes: declaration_pk; it scans worker, which is small.
+-- Index: declaration_pk.
 with moment as materialized (
   select workhorse.clock() as at
 ),
@@ -40,11 +39,7 @@ ended as materialized (
           where fallback.subject = setting.value ->> 'of'
         )
       )
-      when 'ordered-queue' then setting.name = any (cast(:unordered_queues as text[])) and not exists (
-        select
-        from workhorse.worker
-        where worker.alive_until > moment.at and worker.queue_limits -> setting.name ->> 'ordered' = 'true'
-      )
+      when 'ordered-queue' then setting.name = any (cast(:unordered_queues as text[]))
       else setting.name = any (cast(:plain_types as text[]))
     end
   for update of setting skip locked

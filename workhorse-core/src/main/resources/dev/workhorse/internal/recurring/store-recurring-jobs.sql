@@ -60,11 +60,13 @@ set type = excluded.type,
     next_at = case
       when recurring_job.paused is not null
         or recurring_job.next_at <= workhorse.clock()
+        -- A remark may follow the name of a zone, and means nothing.
         or (
           recurring_job.cron, recurring_job.every_s, recurring_job.fixed_delay, recurring_job.runs_from,
-          recurring_job.runs_until, recurring_job.zone
+          recurring_job.runs_until, split_part(recurring_job.zone, ' ', 1)
         ) is not distinct from (
-          excluded.cron, excluded.every_s, excluded.fixed_delay, excluded.runs_from, excluded.runs_until, excluded.zone
+          excluded.cron, excluded.every_s, excluded.fixed_delay, excluded.runs_from, excluded.runs_until,
+          split_part(excluded.zone, ' ', 1)
         )
       then recurring_job.next_at
       else excluded.next_at

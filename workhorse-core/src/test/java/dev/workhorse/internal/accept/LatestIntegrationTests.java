@@ -228,7 +228,7 @@ class LatestIntegrationTests {
 	private void enqueueFollowUp(String key, String payload) {
 		EnqueueResult result = database.queue()
 			.enqueueWithResult("sync", key + "/" + payload,
-					EnqueueOptions.debounce(Debounce.reset(key, Duration.ofMillis(5)).followUp())
+					EnqueueOptions.debounce(Debounce.reset(key, Duration.ofMillis(5)))
 						.maxAttempts(100)
 						.retryPolicy(RetryPolicy.fixed(Duration.ofMillis(1))));
 		assertThat(result.outcome()).isIn(EnqueueOutcome.ACCEPTED, EnqueueOutcome.REPLACED);

@@ -13,10 +13,11 @@ import dev.workhorse.conductor.Conductor;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.Subscription;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.DeadLetterFilter;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.internal.worker.poll.EventDispatcher;
 import dev.workhorse.operations.Audit;
-import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.runtime.Loops;
@@ -66,7 +67,7 @@ class KeyedEventsIntegrationTests {
 		this.failing = true;
 		Nodes.runDue(node);
 		this.failing = false;
-		node.jobs().retryAll(DeadLetterFilter.all(), this.name, ADA, false);
+		Internals.of(node).jobs().retryAll(DeadLetterFilter.all(), this.name, ADA, false);
 		Nodes.runDue(node);
 		assertThat(this.ran).extracting(Booking::number).containsExactly(1, 2, 3);
 	}

@@ -46,7 +46,7 @@ class ListenerDeclarationsIntegrationTests {
 			""")
 	void workerEndsAListenerSoonOnlyIfItHasTakenItsPlace(String application, String queue, String type, Duration end) {
 		node("shop", true, "mail").declare();
-		UUID worker = worker(Release.VERSION, queue, type);
+		UUID worker = worker(queue, type);
 		database.clock().advance(end.minusMinutes(1));
 		node(application, true).endAbandoned(worker);
 		assertThat(storedQueues()).containsExactly("mail");
@@ -58,26 +58,13 @@ class ListenerDeclarationsIntegrationTests {
 	@Test
 	void listenerStaysWhileAnyNodeHasItAndEndsByTheApplicationOfItsWorkers() {
 		node("shop", true, "mail").declare();
-		UUID worker = worker(Release.VERSION, "mail", "other");
+		UUID worker = worker("mail", "other");
 		database.clock().advance(Duration.ofDays(40));
 		node("shop-web", false, "mail").renew();
 		node("shop", true).declare();
 		node("shop", true).endAbandoned(worker);
 		assertThat(storedQueues()).containsExactly("mail");
 		database.clock().advance(Duration.ofMinutes(13));
-		node("shop", true).endAbandoned(worker);
-		assertThat(storedQueues()).isEmpty();
-	}
-
-	@Test
-	void listenerStaysWhileAWorkerOfTheLastReleaseHandlesIt() {
-		node("shop", true, "mail").declare();
-		database.clock().advance(Duration.ofDays(40));
-		worker("0.12.0", "mail", "receipt");
-		UUID worker = worker(Release.VERSION, "mail", "other");
-		node("shop", true).endAbandoned(worker);
-		assertThat(storedQueues()).containsExactly("mail");
-		database.clock().advance(Duration.ofMinutes(11));
 		node("shop", true).endAbandoned(worker);
 		assertThat(storedQueues()).isEmpty();
 	}
@@ -120,7 +107,7 @@ class ListenerDeclarationsIntegrationTests {
 	@Test
 	void newListenerOnAQueueOfItsOwnIsNoRename() {
 		node("shop", true, "mail").declare();
-		worker(Release.VERSION, "mail", "receipt");
+		worker("mail", "receipt");
 		database.jdbc().update("update workhorse.worker set alive_until = alive_until + interval '1 hour'");
 		node("shop", true, List.of(listener(String.class, "sync", "crm"))).refuseRenamed(List.of("sync"));
 		assertThatExceptionOfType(JobStoreException.class)
@@ -146,13 +133,13 @@ class ListenerDeclarationsIntegrationTests {
 				Duration.ofMinutes(1));
 	}
 
-	private static UUID worker(String version, String queue, String type) {
+	private static UUID worker(String queue, String type) {
 		UUID id = UUID.randomUUID();
 		database.jdbc().update("""
 				insert into workhorse.worker (id, name, version, queues, types, slots, started_at, alive_until,
 				  max_attempts, cancelled_retention_ms)
 				values (?, 'node', ?, array[?], array[?], 1, workhorse.clock(), workhorse.clock(), '{}', '{}')
-				""", id, version, queue, type);
+				""", id, Release.VERSION, queue, type);
 		return id;
 	}
 

@@ -233,10 +233,6 @@ class CancelledJobsIntegrationTests extends AbstractStoreTests {
 		recovery.one(this.jobs, failureJob(job));
 		cleanUpAfter(DAY.multipliedBy(2));
 		assertUndone(job);
-		assertThat(database.jdbc()
-			.queryForList("select workhorse.kept_for_waiters(array[cast(? as uuid)])", UUID.class, job))
-			.as("kept from the clean-up of 0.12.0")
-			.containsExactly(job);
 		cleanUpAfter(DAY.multipliedBy(30));
 		assertThat(this.jobs.find(job)).isEmpty();
 		assertThat(database.count("job_failure")).isZero();

@@ -92,8 +92,7 @@ class SupersededStepsIntegrationTests extends AbstractFailureTests {
 		if (mode.equals("followUp")) {
 			return this.node.queue()
 				.enqueue("order", order,
-						EnqueueOptions.debounce(Debounce.reset("key", Duration.ofSeconds(1)).followUp())
-							.maxAttempts(3));
+						EnqueueOptions.debounce(Debounce.reset("key", Duration.ofSeconds(1))).maxAttempts(3));
 		}
 		InvokeOptions options = (mode.equals("latest")) ? InvokeOptions.latest("key") : InvokeOptions.dedupeKey("key");
 		return this.node.conductor().invoke("order", order, options.maxAttempts(3));

@@ -41,10 +41,10 @@ class LargeWorkflowsIntegrationTests extends AbstractLinkTests {
 
 	private static final String LIVE_NODE = """
 			insert into workhorse.worker (
-			  obeys_key_limits, id, name, queues, types, max_attempts, cancelled_retention_ms, slots, started_at, alive_until,
-			  reports_returns, queue_limits
+			  version, id, name, queues, types, max_attempts, cancelled_retention_ms, slots, started_at, alive_until,
+			  queue_limits
 			)
-			values (true, gen_random_uuid(), 'node', '{default}', '{work,join}', '{}', '{}', 1, now(), 'infinity', true, '{}')""";
+			values ('test', gen_random_uuid(), 'node', '{default}', '{work,join}', '{}', '{}', 1, now(), 'infinity', '{}')""";
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.frozenAt(START);

@@ -9,7 +9,7 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.internal.operations.AbstractRecoveryTests.Recovery;
-import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.internal.view.DeadLetterFilter;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.NotADeadLetterException;
 import dev.workhorse.operations.Retry;

@@ -179,17 +179,15 @@ class RetentionRulesIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void ratesAndStartsStayWhileTheyCount() {
+	void startsStayWhileTheyCount() {
 		database.jdbc().execute("""
-				insert into workhorse.start_rate (queue, concurrency_key, full_at)
-				values ('default', 'ada', workhorse.clock() + interval '1 hour');
 				insert into workhorse.start_log (queue, concurrency_key, at, earlier, starts, keep_until)
 				values ('default', 'ada', workhorse.clock(), 0, 1, workhorse.clock() + interval '1 hour')
 				""");
 		cleanUpAfter(Duration.ofMinutes(59));
-		assertThat(List.of("start_rate", "start_log")).extracting(database::count).doesNotContain(0L);
+		assertThat(database.count("start_log")).isOne();
 		cleanUpAfter(MONTH);
-		assertThat(List.of("start_rate", "start_log")).extracting(database::count).containsOnly(0L);
+		assertThat(database.count("start_log")).isZero();
 	}
 
 	@Test

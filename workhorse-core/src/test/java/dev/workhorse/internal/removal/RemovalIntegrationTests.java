@@ -75,7 +75,7 @@ class RemovalIntegrationTests extends AbstractStoreTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void returnedKeyHasTheWindowOfTheStartedJob(boolean purge) {
-		EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset("k", HOUR).followUp());
+		EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset("k", HOUR));
 		UUID started = enqueue("nap", options);
 		advanceAndRun(HOUR);
 		apply((purge) ? BulkAction.purge() : BulkAction.cancel(), enqueue("nap", options));

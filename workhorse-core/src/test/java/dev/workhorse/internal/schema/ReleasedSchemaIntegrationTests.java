@@ -61,16 +61,30 @@ class ReleasedSchemaIntegrationTests {
 		assertUpgraded(dump);
 	}
 
-	// Released nodes read this table with "select *". After a new column, PostgreSQL
-	// would refuse their prepared statements, once on each connection.
 	@Test
-	void preparedBulkActionsOfARunningNodeSurviveTheUpgrade() throws Exception {
-		restore(ReleasedDump.VERSION_5);
-		try (Connection oldNode = this.database.newConnection(); Statement statement = oldNode.createStatement()) {
-			statement.execute("prepare actions as select * from workhorse.bulk_action");
-			ReleasedDump.VERSION_5.builder(this.database.dataSource()).build().prepareSchema();
-			assertThat(statement.execute("execute actions")).isTrue();
-		}
+	void upgradeStoresTheLongerRetentionThatNodesOfVersion9Had() throws Exception {
+		restore(ReleasedDump.VERSION_9);
+		this.jdbc.execute("""
+				delete from workhorse.node_setup;
+				insert into workhorse.node_setup (
+				  id, reported_at, valid_until, succeeded_ms, failed_ms, cancelled_ms, events_ms, runs_jobs, name,
+				  warning_names, warning_texts
+				)
+				select gen_random_uuid(), now(), now(), ms, 1209600000, 0, 86400000, true, 'old', '{}', '{}'
+				from unnest(array[7776000000, 172800000, 86400000]) as ms""");
+		new JobSchema(this.database.dataSource(), "workhorse").migrate();
+		assertThat(this.jdbc.queryForList("select concat_ws(' ', kind, name, value -> 'ms') from workhorse.declaration",
+				String.class))
+			.containsExactly("retention succeeded of 0.12.0 7776000000");
+	}
+
+	// No erasure looks for a concurrency key in that table.
+	@Test
+	void upgradeDeletesTheRatesOfVersion1() throws Exception {
+		restore(ReleasedDump.VERSION_10);
+		this.jdbc.update("insert into workhorse.start_rate values ('default', 'ada', 'infinity')");
+		new JobSchema(this.database.dataSource(), "workhorse").migrate();
+		assertThat(this.jdbc.queryForList("select * from workhorse.start_rate")).isEmpty();
 	}
 
 	@ParameterizedTest

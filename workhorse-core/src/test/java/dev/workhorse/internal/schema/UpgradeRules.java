@@ -20,7 +20,9 @@ final class UpgradeRules {
 					+ "|drop function (?!.* cascade).*|revoke execute on function .*"
 					+ "|select \\S+\\.copy_grants\\(.*"
 					// this table is new in the same upgrade
-					+ "|insert into \\S+\\.declaration .*");
+					+ "|insert into \\S+\\.declaration .*"
+					// no supported node adds rows to this table
+					+ "|delete from \\S+\\.start_rate");
 
 	/** The only block whose content is known. It amounts to a revocation. */
 	private static final Pattern WITHHOLDING = Pattern

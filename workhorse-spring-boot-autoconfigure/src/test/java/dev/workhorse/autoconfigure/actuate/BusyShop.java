@@ -15,7 +15,8 @@ import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.internal.history.HistoryWriter;
-import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.internal.view.DeadLetterFilter;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
@@ -70,7 +71,7 @@ class BusyShop {
 		}
 		UUID order = queue.enqueue("order.fulfil", Map.of("order", 7), EnqueueOptions.defaults().tags("order:7"));
 		queue.enqueue("report.send", "monthly", EnqueueOptions.defaults().delay(Duration.ofHours(5)));
-		Jobs jobs = shop.getBean(Jobs.class);
+		OperatorJobs jobs = shop.getBean(OperatorJobs.class);
 		// and the label of the order
 		Polling.await("the failures")
 			.until(() -> jobs.deadLetters(DeadLetterFilter.all(), null, 100).items(),

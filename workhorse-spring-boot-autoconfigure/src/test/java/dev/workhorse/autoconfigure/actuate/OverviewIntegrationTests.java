@@ -5,9 +5,9 @@ import java.nio.file.Path;
 import java.util.Map;
 
 import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.internal.view.DeadLetterFilter;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.Audit;
-import dev.workhorse.operations.DeadLetterFilter;
-import dev.workhorse.operations.Jobs;
 import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
@@ -66,7 +66,7 @@ class OverviewIntegrationTests {
 			awaitBadge(browser, "18");
 			browser.click("Overview");
 			browser.awaitText("1 × label.print failed");
-			shop.getBean(Jobs.class)
+			shop.getBean(OperatorJobs.class)
 				.dismissAll(DeadLetterFilter.all().ofType("label.print"), new Audit("ada", "printed by hand"), false);
 			awaitBadge(browser, "17");
 			assertThat(browser.takeComplaints()).isEmpty();

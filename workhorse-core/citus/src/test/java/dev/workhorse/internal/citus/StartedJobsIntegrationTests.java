@@ -9,9 +9,9 @@ import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.operations.start.StartRequest;
 import dev.workhorse.internal.operations.start.StartResult;
 import dev.workhorse.internal.operations.start.StartResult.Outcome;
+import dev.workhorse.internal.view.DeadLetter;
+import dev.workhorse.internal.view.DeadLetterFilter;
 import dev.workhorse.operations.Audit;
-import dev.workhorse.operations.DeadLetter;
-import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.TestDatabase;
@@ -63,11 +63,12 @@ class StartedJobsIntegrationTests {
 	void copyOfADeadLetterDismissesTheOriginal() {
 		UUID original = node.queue().enqueue("divide", 0, EnqueueOptions.defaults().maxAttempts(1));
 		assertThat(run(original)).isEqualTo(JobState.FAILED);
-		assertThat(node.jobs().deadLetters(DeadLetterFilter.all(), null, 10).items()).extracting(DeadLetter::id)
+		assertThat(Internals.of(node).jobs().deadLetters(DeadLetterFilter.all(), null, 10).items())
+			.extracting(DeadLetter::id)
 			.containsExactly(original);
 		UUID copy = create(new StartRequest("copy", "divide", "3", original, true, null, ADA));
 		assertThat(run(copy)).isEqualTo(JobState.SUCCEEDED);
-		assertThat(node.jobs().deadLetters(DeadLetterFilter.all(), null, 10).items()).isEmpty();
+		assertThat(Internals.of(node).jobs().deadLetters(DeadLetterFilter.all(), null, 10).items()).isEmpty();
 	}
 
 	private static UUID create(StartRequest request) {

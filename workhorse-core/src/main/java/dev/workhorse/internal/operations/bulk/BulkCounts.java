@@ -16,11 +16,11 @@ import dev.workhorse.internal.loop.Deadline;
 import dev.workhorse.internal.operations.bulk.CountPosition.Stage;
 import dev.workhorse.internal.search.JobScanner;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.view.DeadLetterFilter;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.Consequence;
-import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.Page;
 import org.jspecify.annotations.Nullable;
 
@@ -142,7 +142,7 @@ public final class BulkCounts {
 			JobSource jobs = (sortsOutLookalikes) ? withoutLookalikes(found, search, action) : found;
 			return (request.kind() != BulkAction.Kind.ABORT) ? jobs
 					: this.prefetchedJobs.afterNodesHaveReported(jobs, action);
-		}, request.kind() == BulkAction.Kind.RETRY, sortsOutLookalikes, this::finish);
+		}, request.kind() == BulkAction.Kind.RETRY, sortsOutLookalikes, (action) -> finish(action, sortsOutLookalikes));
 	}
 
 	private JobSource withoutLookalikes(JobSource found, SearchCriteria search, PreparedAction action) {
@@ -172,14 +172,15 @@ public final class BulkCounts {
 
 	private Plan<BulkProgress> plan(BulkAction request, Candidates candidates) {
 		return new Plan<>(request, OPERATION_NAME, candidates.queue(), (action) -> candidates.jobs(),
-				request.kind() == BulkAction.Kind.RETRY, false, this::finish);
+				request.kind() == BulkAction.Kind.RETRY, false, (action) -> finish(action, false));
 	}
 
-	private BulkProgress finish(PreparedAction action) {
+	private BulkProgress finish(PreparedAction action, boolean sortsOutLookalikes) {
 		SideEffects.Counted effects = this.sideEffects.count(action, OPERATION_NAME);
 		List<Consequence> consequences = new ArrayList<>(effects.consequences());
 		consequences.addAll(action.countPosition().leftOut());
-		Lookalikes lookalikes = this.selection.countLookalikes(action, OPERATION_NAME);
+		Lookalikes lookalikes = (sortsOutLookalikes) ? this.selection.countLookalikes(action, OPERATION_NAME)
+				: Lookalikes.NONE;
 		return this.selection.finish(action, effects.relatives(), OPERATION_NAME)
 			.withConsequences(consequences)
 			.withLookalikes(lookalikes)
@@ -199,7 +200,8 @@ public final class BulkCounts {
 	}
 
 	private PartialCount run(Plan<?> plan, @Nullable UUID unfinished, BooleanSupplier timeIsUp) {
-		PreparedAction action = (unfinished != null) ? resume(plan, unfinished) : begin(plan);
+		PreparedAction action = (unfinished != null)
+				? this.selection.findUnfinished(unfinished, plan.request().kind(), plan.name()) : begin(plan);
 		while (action.countPosition().stage() != Stage.FINISH) {
 			action = advance(plan, action, timeIsUp);
 			if (timeIsUp.getAsBoolean()) {
@@ -214,17 +216,6 @@ public final class BulkCounts {
 		return this.selection.begin(
 				(request.kind() == BulkAction.Kind.ABORT) ? BulkAction.abort(latestStartOf(request)) : request,
 				plan.queue(), CountPosition.start(plan.sortsOutLookalikes()), plan.name());
-	}
-
-	private PreparedAction resume(Plan<?> plan, UUID unfinished) {
-		PreparedAction action = this.selection.findUnfinished(unfinished, plan.request().kind(), plan.name());
-		// A count that a node of 0.12.0 began may already have selected lookalikes.
-		if (action.countPosition().sortsOutLookalikes() != plan.sortsOutLookalikes()) {
-			throw new InvalidRequestException("id",
-					"that of a count that a node of this release began for the same search; count again",
-					unfinished.toString());
-		}
-		return action;
 	}
 
 	// Limits an abort to attempts that have started by now, because the operator's
@@ -264,7 +255,8 @@ public final class BulkCounts {
 	 * @param queue the queue that is searched, {@code null} for any
 	 * @param jobs supplies the candidates for the stored action
 	 * @param listsRelatives whether the count has the stage {@link Stage#RELATIVES}
-	 * @param sortsOutLookalikes see {@link CountPosition}
+	 * @param sortsOutLookalikes whether jobs whose text is only similar are left out, by
+	 * an action other than an erasure
 	 * @param finish runs the last stage
 	 */
 	private record Plan<T extends BulkProgress>(BulkAction request, String name, @Nullable String queue,

@@ -19,19 +19,17 @@ import org.jspecify.annotations.Nullable;
  * failover.
  *
  * @param stage what to do next
- * @param sortsOutLookalikes whether jobs whose text is only similar are left out, by an
- * action other than an erasure
+ * @param markedExact whether the stored stage has the prefix {@link #EXACT}
  * @param found how many jobs the search has found, including ineligible ones
  * @param after the cursor within the stage, {@code null} at its start
  * @param leftOut the ineligible jobs for which the operation has given a reason
  */
-record CountPosition(Stage stage, boolean sortsOutLookalikes, long found, @Nullable String after,
+record CountPosition(Stage stage, boolean markedExact, long found, @Nullable String after,
 		List<CountedConsequence> leftOut) {
 
 	/**
-	 * Precedes the stored stage of a count that sorts out lookalikes. A node of 0.12.0
-	 * would add them to the selection. It cannot read such a stage, so it does not
-	 * continue the count.
+	 * Precedes the stored stage of a count that sorts out lookalikes. It decides nothing
+	 * in this release, but a node of 0.13.0 does not continue such a count without it.
 	 */
 	private static final String EXACT = "exact-";
 
@@ -49,7 +47,7 @@ record CountPosition(Stage stage, boolean sortsOutLookalikes, long found, @Nulla
 
 	String toJson() {
 		ObjectNode stored = JsonNodeFactory.instance.objectNode()
-			.put("stage", ((this.sortsOutLookalikes) ? EXACT : "") + this.stage.label())
+			.put("stage", ((this.markedExact) ? EXACT : "") + this.stage.label())
 			.put("found", this.found)
 			.put("after", this.after);
 		ArrayNode reasons = stored.putArray("leftOut");
@@ -61,7 +59,7 @@ record CountPosition(Stage stage, boolean sortsOutLookalikes, long found, @Nulla
 		Map<String, CountedConsequence> byKind = new TreeMap<>();
 		Stream.concat(this.leftOut.stream(), leftOutOfThem.stream())
 			.forEach((some) -> byKind.merge(some.kind(), some, CountedConsequence::plus));
-		return new CountPosition(this.stage, this.sortsOutLookalikes, this.found + jobs, this.after,
+		return new CountPosition(this.stage, this.markedExact, this.found + jobs, this.after,
 				List.copyOf(byKind.values()));
 	}
 
@@ -69,7 +67,7 @@ record CountPosition(Stage stage, boolean sortsOutLookalikes, long found, @Nulla
 	 * Move on within the stage, or to the next stage if there is no cursor.
 	 */
 	CountPosition advanceTo(@Nullable String cursor, Stage nextStage) {
-		return new CountPosition((cursor != null) ? this.stage : nextStage, this.sortsOutLookalikes, this.found, cursor,
+		return new CountPosition((cursor != null) ? this.stage : nextStage, this.markedExact, this.found, cursor,
 				this.leftOut);
 	}
 

@@ -198,7 +198,7 @@ public final class KeyQueries {
 	/**
 	 * The job that owns a key, and the facts that decide the outcome of the next request
 	 * with that key: whether the job has yet to start, whether its data was erased, and
-	 * whether it uses {@code Debounce.followUp()}.
+	 * whether the last request of its debounce always runs.
 	 */
 	private record KeyOwnerState(Holder holder, boolean unstarted, boolean erased, boolean followUp) {
 	}

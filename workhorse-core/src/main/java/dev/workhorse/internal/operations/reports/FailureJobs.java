@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
-import dev.workhorse.operations.DeadLetter;
+import dev.workhorse.internal.view.DeadLetter;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 

@@ -79,7 +79,7 @@ class HeldBackJobsIntegrationTests extends AbstractProviderTests {
 
 	@Test
 	void followUpRunsOnceTheTimedOutHandlerIsReleased() {
-		EnqueueOptions debounced = EnqueueOptions.debounce(Debounce.reset("account", BEAT).followUp());
+		EnqueueOptions debounced = EnqueueOptions.debounce(Debounce.reset("account", BEAT));
 		startBesideAnExport(this.timed.maxAttempts(1));
 		this.web.queue().enqueue("mail", "first", debounced);
 		this.fleet.pass(BEAT);

@@ -6,9 +6,10 @@ import java.util.stream.IntStream;
 
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.RetryLaterException;
+import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.DeadLetterFilter;
 import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.operations.Audit;
-import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
@@ -43,7 +44,7 @@ class IssueLogIntegrationTests extends AbstractFleetTests {
 		this.web.queue().enqueue("mail", "x");
 		this.fleet.work();
 		look(2);
-		this.web.jobs().dismissAll(DeadLetterFilter.all(), ADA, false);
+		Internals.of(this.web).jobs().dismissAll(DeadLetterFilter.all(), ADA, false);
 		look(4);
 
 		assertThat(lines()).containsExactly(

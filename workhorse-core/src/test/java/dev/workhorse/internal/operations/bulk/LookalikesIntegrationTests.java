@@ -7,7 +7,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.workhorse.CoreDatabase;
-import dev.workhorse.InvalidRequestException;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.internal.operations.AbstractStoreTests;
@@ -22,7 +21,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * An action that cannot be undone takes the text of its search exactly, and says what it
@@ -128,7 +126,7 @@ class LookalikesIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void previousReleaseCannotReadAnExactCountButCanApplyIt() {
+	void exactCountIsMarkedSoThatTheLastReleaseContinuesIt() {
 		withValue("D-77");
 		SteppedCount count = SteppedCount.begin(this.node, BulkAction.cancel(), ORDER);
 		assertThat(criteriaOf(count)).contains("\"stage\": \"exact-order\"");
@@ -137,13 +135,12 @@ class LookalikesIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void countThatThePreviousReleaseBeganIsNotContinued() {
+	void exactCountNeedsNoMark() {
 		withValue("D-77-2");
 		SteppedCount count = SteppedCount.begin(this.node, BulkAction.cancel(), ORDER);
 		database.jdbc()
 			.update("update workhorse.bulk_action set criteria = jsonb_set(criteria, '{counting,stage}', '\"order\"')");
-		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(count::step)
-			.withMessageContaining("count again");
+		assertThat(count.finish().lookalikes()).isOne();
 	}
 
 	private String criteriaOf(SteppedCount count) {

@@ -6,9 +6,9 @@ import java.util.function.Function;
 
 import dev.workhorse.internal.api.SearchCriteria;
 import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.DeadLetterFilter;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
-import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.runtime.Workhorse;
 

@@ -44,7 +44,7 @@ class QueueCapacitiesIntegrationTests extends AbstractStoreTests {
 
 	@Test
 	void lingeringHandlerKeepsItsSlotUntilItIsReleased() {
-		addNode("stuck", "work", slots(2), "reports_returns = true");
+		addNode("stuck", "work", slots(2));
 		startJobs("stuck", "default", 1);
 		database.jdbc()
 			.update("""

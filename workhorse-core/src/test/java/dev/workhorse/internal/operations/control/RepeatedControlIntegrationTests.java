@@ -149,7 +149,7 @@ class RepeatedControlIntegrationTests extends AbstractStoreTests {
 
 	@Test
 	void debouncedJobBehindAnotherStillTakesRequestsAfterItWasRunNow() {
-		EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset("k", HOUR).followUp());
+		EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset("k", HOUR));
 		enqueue("nap", options);
 		advanceAndRun(HOUR);
 		UUID behind = enqueue("nap", options);

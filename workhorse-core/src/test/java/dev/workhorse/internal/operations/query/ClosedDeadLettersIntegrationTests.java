@@ -6,10 +6,10 @@ import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.internal.operations.AbstractStoreTests;
+import dev.workhorse.internal.view.DeadLetter;
 import dev.workhorse.internal.view.DeadLetterCount;
 import dev.workhorse.internal.view.DeadLetterGroup;
 import dev.workhorse.internal.view.ErrorGroup;
-import dev.workhorse.operations.DeadLetter;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.Page;
 import dev.workhorse.testsupport.Kind;

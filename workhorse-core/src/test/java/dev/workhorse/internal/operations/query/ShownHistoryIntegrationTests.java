@@ -201,7 +201,7 @@ class ShownHistoryIntegrationTests extends AbstractStoreTests {
 
 	@Test
 	void jobBehindAStartedOneIsExplainedAsReplaceable() {
-		EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset("k", HOUR).followUp());
+		EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset("k", HOUR));
 		enqueue("nap", options);
 		advanceAndRun(HOUR);
 		UUID behind = enqueue("nap", options);

@@ -12,7 +12,7 @@ import dev.workhorse.handler.ChildFailedException;
 import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.operations.AbstractRecoveryTests;
-import dev.workhorse.operations.DeadLetter;
+import dev.workhorse.internal.view.DeadLetter;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.NotADeadLetterException;
 import dev.workhorse.operations.Retry;

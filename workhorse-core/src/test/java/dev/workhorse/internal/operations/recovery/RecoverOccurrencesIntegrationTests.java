@@ -13,7 +13,7 @@ import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.internal.operations.AbstractRecoveryTests;
 import dev.workhorse.internal.recurring.Dispatchers;
-import dev.workhorse.operations.DeadLetter;
+import dev.workhorse.internal.view.DeadLetter;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Workhorse;

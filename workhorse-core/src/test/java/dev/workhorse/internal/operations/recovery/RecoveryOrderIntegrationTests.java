@@ -129,7 +129,7 @@ class RecoveryOrderIntegrationTests extends AbstractRecoveryTests {
 			job.sleep("pause", Duration.ofHours(1));
 			return effect("end " + payload);
 		});
-		EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset("key", Duration.ofMinutes(1)).followUp());
+		EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset("key", Duration.ofMinutes(1)));
 		this.jobs.runNow(this.node.queue().enqueue("sync", "old", options), ADA);
 		runDue();
 		this.node.queue().enqueue("sync", "new", options);

@@ -137,8 +137,8 @@ class StartOptionsIntegrationTests {
 		StartOptions bank = new StartOptions("bank", null, false);
 		database.jdbc()
 			.update("""
-					insert into workhorse.worker (obeys_key_limits, id, name, queues, types, max_attempts, cancelled_retention_ms, slots, started_at, alive_until)
-					values (true, gen_random_uuid(), 'bank', '{bank}', '{payout}', '{}', '{}', 1, now(), workhorse.clock() + '1 hour')""");
+					insert into workhorse.worker (version, id, name, queues, types, max_attempts, cancelled_retention_ms, slots, started_at, alive_until)
+					values ('test', gen_random_uuid(), 'bank', '{bank}', '{payout}', '{}', '{}', 1, now(), workhorse.clock() + '1 hour')""");
 		assertThatExceptionOfType(StartRefusedException.class).isThrownBy(() -> start("twice", null, bank))
 			.withMessageContaining("Choose one of: default");
 		assertThat(this.starts.queues().of("payout").preset()).isEqualTo("bank");

@@ -116,20 +116,6 @@ class KeyRoundsIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void ratesOfSchemaVersionOneAreAdoptedByTheFirstClaimUnderARate() {
-		String used = "insert into workhorse.start_rate (queue, concurrency_key, full_at) values ('q', 'a', '2031-01-01Z')";
-		execute(used);
-		claim(1);
-		assertThat(this.database.count("start_rate")).isOne();
-		this.limited = limitedBy(ONE_A_MINUTE);
-		claim(1);
-		execute(used);
-		claim(1);
-		assertThat(this.database.count("start_rate")).isOne();
-		assertThat(this.database.count("start_log")).isOne();
-	}
-
-	@Test
 	void jobOfALimitedKeyBlocksOthers() {
 		job("concurrency_key = 'a'");
 		assertThat(claim(1).jobs().get(0).limited().blocksOthers()).isTrue();

@@ -81,17 +81,6 @@ class RatesIntegrationTests {
 		assertThat(IntStream.range(0, 4).map((i) -> claim(2, HOUR).jobs().size())).containsExactly(2, 2, 2, 0);
 	}
 
-	@Test
-	void startsOfSchemaVersionOneStillCountAfterTheUpgrade() {
-		String key = (this.perKey) ? "key" : "";
-		database.jdbc()
-			.update("insert into workhorse.start_rate values (?, ?, workhorse.clock() + interval '45 minutes')",
-					this.queue, key);
-		enqueue(4, this.options);
-		assertThat(claim(4, HOUR).jobs()).hasSize(1);
-		assertThat(claim(4, HOUR).jobs()).isEmpty();
-	}
-
 	private static void maintain() {
 		new Maintenance(database.dataSource(), "workhorse", RetentionSettings.DEFAULTS).run();
 	}

@@ -3,7 +3,6 @@ package dev.workhorse.internal.worker.claim;
 import java.util.List;
 
 import dev.workhorse.internal.worker.AbstractStatementTests;
-import dev.workhorse.internal.worker.Call;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -56,25 +55,6 @@ class StartLogIntegrationTests extends AbstractStatementTests {
 			.column()).containsExactly(false, false, true);
 	}
 
-	@Test
-	void ratesOfSchemaVersionOneAreAdoptedAsFarAsTheyAreUsed() {
-		execute("""
-				insert into workhorse.start_rate (queue, concurrency_key, full_at)
-				values ('q', '', ?), ('q', 'over', ?), ('q', 'rested', ?), ('other', '', ?)""", at(5), at(500), at(-50),
-				at(5));
-		adopt().with("starts_per_key", 3).with("period_ms_per_key", 20_000).run();
-		assertThat(select("select concurrency_key || '=' || starts from workhorse.start_log").column())
-			.containsExactlyInAnyOrder("=4", "over=3");
-		assertThat(select("select queue from workhorse.start_rate").column()).containsExactly("other");
-	}
-
-	@Test
-	void rateThatThisNodeDoesNotHaveIsDropped() {
-		execute("insert into workhorse.start_rate (queue, concurrency_key, full_at) values ('q', 'a', ?)", at(5));
-		adopt().run();
-		assertThat(this.database.count("start_log") + this.database.count("start_rate")).isZero();
-	}
-
 	private void started(String queue, String key, int time, int earlier, int starts) {
 		execute("""
 				insert into workhorse.start_log (queue, concurrency_key, at, earlier, starts, keep_until)
@@ -86,10 +66,6 @@ class StartLogIntegrationTests extends AbstractStatementTests {
 			.with("keys", List.of("a"))
 			.with("since", at(-5))
 			.run();
-	}
-
-	private Call adopt() {
-		return statement("worker/claim/adopt-rates").with("queue", "q").with("starts", 8).with("period_ms", 10_000);
 	}
 
 }

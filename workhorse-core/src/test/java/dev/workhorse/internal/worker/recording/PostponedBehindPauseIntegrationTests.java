@@ -107,8 +107,7 @@ class PostponedBehindPauseIntegrationTests extends AbstractStoreTests {
 
 	@Test
 	void debouncedJobFinishesBeforeItsFollowUp() {
-		EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset("account", HOUR).followUp())
-			.concurrencyKey("acme");
+		EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset("account", HOUR)).concurrencyKey("acme");
 		this.node.queue().enqueue("transfer", "first", options);
 		advanceAndRun(HOUR);
 		this.check = (job) -> suspend(Duration.ZERO);

@@ -11,8 +11,9 @@ import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.event.DurableEventListener;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.internal.view.DeadLetterFilter;
+import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.Audit;
-import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.JobSummary;
@@ -73,7 +74,7 @@ class DurableEventRecoveryIntegrationTests {
 		application().run((context) -> {
 			IntStream.range(0, 10).forEach((number) -> context.publishEvent(new Paid("order-" + number)));
 			Polling.await("all run").until(() -> SEEN.size() == 10);
-			Jobs jobs = context.getBean(Jobs.class);
+			OperatorJobs jobs = context.getBean(OperatorJobs.class);
 			jobs(context, JobState.RUNNING).forEach((job) -> assertThat(jobs.runNow(job.id(), IMPATIENT)).isFalse());
 			assertThat(jobs.redriveAll(DeadLetterFilter.all(), "impatient", IMPATIENT, false)).isZero();
 			goOn.countDown();
@@ -105,7 +106,7 @@ class DurableEventRecoveryIntegrationTests {
 			context.publishEvent(new Shipped("order-1"));
 			Polling.await("one failed").until(() -> jobs(context, JobState.FAILED).size() == 1);
 			Polling.await("the other done").until(() -> jobs(context, JobState.SUCCEEDED).size() == 1);
-			Jobs jobs = context.getBean(Jobs.class);
+			OperatorJobs jobs = context.getBean(OperatorJobs.class);
 			assertThat(jobs.deadLetters(DeadLetterFilter.all(), null, 10).items()).singleElement()
 				.satisfies((letter) -> assertThat(jobs.find(letter.id()).orElseThrow().errors()).singleElement()
 					.satisfies((error) -> assertThat(error.message()).isEqualTo("no paper")));

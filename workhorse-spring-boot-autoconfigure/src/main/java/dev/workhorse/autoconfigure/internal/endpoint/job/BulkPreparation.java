@@ -14,10 +14,10 @@ import dev.workhorse.internal.api.SearchCriteria;
 import dev.workhorse.internal.operations.bulk.BulkCounts;
 import dev.workhorse.internal.operations.bulk.PartialCount;
 import dev.workhorse.internal.operations.reports.Internals;
+import dev.workhorse.internal.view.DeadLetterFilter;
 import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
-import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.runtime.Workhorse;
 import org.jspecify.annotations.Nullable;
 

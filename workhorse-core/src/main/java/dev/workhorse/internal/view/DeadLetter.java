@@ -1,4 +1,4 @@
-package dev.workhorse.operations;
+package dev.workhorse.internal.view;
 
 import java.time.Instant;
 import java.util.List;

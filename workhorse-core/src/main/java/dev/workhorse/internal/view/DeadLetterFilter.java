@@ -1,4 +1,4 @@
-package dev.workhorse.operations;
+package dev.workhorse.internal.view;
 
 import java.time.Instant;
 import java.util.Arrays;
@@ -9,10 +9,9 @@ import dev.workhorse.internal.api.Criterion;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects dead letters for the methods of {@link Jobs} that serve only them. A
- * {@link JobSearch} selects them too, for every {@link BulkAction}. A method that sets a
- * criterion throws an {@link dev.workhorse.InvalidRequestException} for {@code null}, a
- * blank text or a second value. Instances are immutable.
+ * Selects dead letters for the methods of {@link OperatorJobs} that serve only them. A
+ * method that sets a criterion throws an {@link dev.workhorse.InvalidRequestException}
+ * for {@code null}, a blank text or a second value. Instances are immutable.
  */
 public final class DeadLetterFilter {
 
