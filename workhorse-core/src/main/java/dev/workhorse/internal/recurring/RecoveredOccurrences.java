@@ -28,7 +28,7 @@ public final class RecoveredOccurrences {
 	 */
 	private static final SqlStatement HOLD_OCCURRENCES = SqlStatement
 		.load(RecoveredOccurrences.class, "hold-occurrences.sql")
-		.plannedAnew();
+		.withGenericPlan();
 
 	/**
 	 * Unblocks the next rerun job of each recurring job that has no other unfinished run.

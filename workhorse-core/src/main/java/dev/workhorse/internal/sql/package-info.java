@@ -15,8 +15,8 @@
  * StaleStatisticsGrowthIntegrationTests}).
  * <li>Inside {@code or}, {@code case} or a select list, use a scalar subquery. For {@code
  * exists}, PostgreSQL 18 reads the whole table.
- * <li>Materialize lookups before joining them to the table that they change. Use {@code
- * plannedAnew()} for large work on the application's pool.
+ * <li>Materialize lookups before joining them to the table that they change. A large
+ * statement that joins a table instead needs {@code plannedAnew()}.
  * <li>Run recursive queries and large selections through {@code
  * CallerTransaction.writeMany} or {@code queryMany}, which turn JIT off. PostgreSQL would
  * spend seconds compiling them. The embedded PostgreSQL has no JIT, so only a packaged
@@ -24,9 +24,9 @@
  * <li>The starter's worker connections disable sequential and bitmap scans and force
  * generic plans, since planning costs more than a small claim.
  * <li>The application's pool lacks these settings, so PostgreSQL plans many statements at
- * each call, above all those with arrays. Run them through {@code
- * SchemaJdbc.withGenericPlans()}, or put the settings on the stored function ({@code
- * ApplicationPlansIntegrationTests}).
+ * each call, above all those with arrays. Give such a statement {@code
+ * withGenericPlan()}, run it through {@code SchemaJdbc.withGenericPlans()}, or put the
+ * settings on the stored function ({@code ApplicationPlansIntegrationTests}).
  * </ul>
  */
 @NullMarked

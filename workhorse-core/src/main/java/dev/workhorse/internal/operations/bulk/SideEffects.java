@@ -29,14 +29,14 @@ final class SideEffects {
 
 	private static final SqlStatement NEXT_UNCOUNTED_JOBS = SqlStatement
 		.load(SideEffects.class, "next-uncounted-jobs.sql")
-		.plannedAnew();
+		.withGenericPlan();
 
 	private static final SqlStatement FIND_CONSEQUENCES = SqlStatement.load(SideEffects.class, "find-consequences.sql")
-		.plannedAnew();
+		.withGenericPlan();
 
 	private static final SqlStatement FIND_ELIGIBLE_JOBS = SqlStatement
 		.load(SideEffects.class, "find-eligible-jobs.sql")
-		.plannedAnew();
+		.withGenericPlan();
 
 	static final int MAX_TYPES_PER_CONSEQUENCE = 5;
 

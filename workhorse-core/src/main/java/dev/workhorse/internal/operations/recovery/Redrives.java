@@ -36,7 +36,7 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 public final class Redrives {
 
 	private static final SqlStatement REDRIVE_JOBS = SqlStatement.load(Redrives.class, "redrive-jobs.sql")
-		.plannedAnew();
+		.withGenericPlan();
 
 	/**
 	 * Moves keys, such as dedupe keys, from dead letters to the new jobs that rerun them.

@@ -49,7 +49,7 @@ public final class Retries {
 	private static final SqlStatement RESUME_PARENTS = SqlStatement.load(Retries.class, "resume-parents.sql")
 		.plannedAnew();
 
-	private static final SqlStatement RETRY_JOBS = SqlStatement.load(Retries.class, "retry-jobs.sql").plannedAnew();
+	private static final SqlStatement RETRY_JOBS = SqlStatement.load(Retries.class, "retry-jobs.sql").withGenericPlan();
 
 	private static final UUID NO_JOB_ID = new UUID(0, 0);
 
