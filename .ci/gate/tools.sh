@@ -12,6 +12,7 @@ install_packages() {
 	command -v npm > /dev/null || missing+=(npm)
 	command -v curl > /dev/null || missing+=(curl)
 	command -v gpg-agent > /dev/null || missing+=(gnupg)
+	command -v tini > /dev/null || missing+=(tini)
 	command -v zip > /dev/null || missing+=(zip)
 	[ -x /usr/sbin/pgbouncer ] || missing+=(pgbouncer)
 	[ -x /usr/sbin/pgpool ] || missing+=(pgpool2)
