@@ -1,6 +1,7 @@
 package dev.workhorse;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 import javax.sql.DataSource;
@@ -276,12 +277,10 @@ public final class Invariants {
 		new TransactionTemplate(new JdbcTransactionManager(dataSource)).executeWithoutResult((status) -> {
 			// Tables that were analyzed while empty would be joined in quadratic time.
 			jdbc.execute("set local enable_nestloop = off; set local enable_seqscan = off; set local jit = off");
-			VIOLATIONS.forEach((rule, query) -> assertThat(jdbc.queryForList(query, String.class)).as(rule).isEmpty());
+			VIOLATIONS.forEach((rule, query) -> assertThat(find(jdbc, query)).as(rule).isEmpty());
 			// Citus refuses a query of a test that calls a stored function for each row.
 			if (jdbc.queryForList("select from pg_extension where extname = 'citus'").isEmpty()) {
-				assertThat(jdbc.queryForList(MISCOUNTED_LETTERS, String.class))
-					.as("counts of dead letters agree with successor")
-					.isEmpty();
+				assertThat(find(jdbc, MISCOUNTED_LETTERS)).as("counts of dead letters agree with successor").isEmpty();
 			}
 		});
 		Boolean unique = jdbc.queryForObject("""
@@ -291,6 +290,11 @@ public final class Invariants {
 				)
 				""", Boolean.class);
 		assertThat(unique).as("one owner per key is a unique index").isTrue();
+	}
+
+	/** Prepares the query, because planning it takes far longer than running it. */
+	private static List<String> find(JdbcTemplate jdbc, String query) {
+		return jdbc.query((connection) -> connection.prepareStatement(query), (row, index) -> row.getString(1));
 	}
 
 }

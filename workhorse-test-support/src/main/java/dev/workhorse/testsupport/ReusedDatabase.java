@@ -21,7 +21,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  */
 final class ReusedDatabase {
 
-	/** A larger database would slow down the next classes with its dead rows. */
+	/** More dead rows would slow down the next classes, so the tables are truncated. */
 	private static final long MAX_BYTES = 4 << 20;
 
 	private static final String DESCRIBE_CATALOG = """
@@ -102,8 +102,11 @@ final class ReusedDatabase {
 				return false;
 			}
 			dropTablesOfTests();
-			if (!this.catalog.equals(text(DESCRIBE_CATALOG)) || bytes() > MAX_BYTES) {
+			if (!this.catalog.equals(text(DESCRIBE_CATALOG))) {
 				return false;
+			}
+			if (bytes() > MAX_BYTES) {
+				this.jdbc.execute("truncate " + String.join(", ", this.tables));
 			}
 			restoreRows();
 			return true;

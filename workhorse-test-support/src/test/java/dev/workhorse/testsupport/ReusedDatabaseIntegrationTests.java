@@ -30,6 +30,16 @@ class ReusedDatabaseIntegrationTests {
 	}
 
 	@Test
+	void largeTablesLeaveNoDeadRows() {
+		String name = use("insert into note select repeat('x', 1000) from generate_series(1, 5000)");
+		try (TestDatabase next = borrow()) {
+			assertThat(next.name()).isEqualTo(name);
+			assertThat(jdbc(next).queryForList("select text from note", String.class)).containsExactly("first");
+			assertThat(jdbc(next).queryForObject("select pg_relation_size('note')", Long.class)).isEqualTo(8192);
+		}
+	}
+
+	@Test
 	void sessionsLoseTheirSettingsAndLocks() {
 		String name = use("set lock_timeout = '7s'; select pg_advisory_lock(1)");
 		try (TestDatabase next = borrow()) {
@@ -46,8 +56,7 @@ class ReusedDatabaseIntegrationTests {
 	@ValueSource(strings = { "alter table note add other int", "create index on note (text)", "create schema other",
 			"create or replace function answer() returns int return 43", "grant select on note to public",
 			"alter table note set (autovacuum_enabled = false)", "alter table note add check (text <> '')",
-			"do $$ begin execute format('alter database %I set jit = off', current_database()); end $$",
-			"insert into note select repeat('x', 1000) from generate_series(1, 5000)" })
+			"do $$ begin execute format('alter database %I set jit = off', current_database()); end $$" })
 	void databaseThatHasChangedOtherwiseIsGivenUp(String change) {
 		assertThat(use(change)).isNotEqualTo(use("select"));
 	}
