@@ -64,7 +64,8 @@ final class QuestionSteps {
 		if (!this.durable.questions().isSame(question, asked.json())) {
 			throw this.steps.rules().halts().hold(Hold.atOtherQuestion(name));
 		}
-		return this.events.readEvent((known.ended()) ? known : awaitAnswer(known, answerTo(asked, type), type), type);
+		return this.events.readEvent("answer",
+				(known.ended()) ? known : awaitAnswer(known, answerTo(asked, type), type), type);
 	}
 
 	private AwaitedEvent answerTo(AskedQuestion question, Class<?> type) {
