@@ -45,13 +45,13 @@ public record Parameter<T>(String name, Function<String, T> parser, JsonShape sh
 	}
 
 	/**
-	 * Declare a whole number. The bounds are for the refusal of other text; the operation
-	 * checks the number itself.
+	 * Declare a whole number, which a script may write as {@code 3.0}. The bounds are for
+	 * the refusal of other text; the operation checks the number itself.
 	 */
 	public static Parameter<Integer> wholeNumber(String name, int least, int most) {
 		return parsed(name, (text) -> {
 			try {
-				return convert(name, text, Integer.class);
+				return convert(name, text.replaceFirst("(?<=\\d)\\.0$", ""), Integer.class);
 			}
 			catch (InvalidEndpointRequestException ex) {
 				throw Refusal.of(name, "must be a whole number from %d to %d".formatted(least, most));
