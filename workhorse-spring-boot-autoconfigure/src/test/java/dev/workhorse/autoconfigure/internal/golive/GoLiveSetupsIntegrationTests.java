@@ -224,7 +224,6 @@ class GoLiveSetupsIntegrationTests {
 
 	@Test
 	void nodeThatStartsWithoutItsDatabaseIsCheckedOnceThatIsBack() {
-		this.shop.check();
 		try (TcpProxy proxy = TcpProxy.inFrontOf(this.shop.url())) {
 			proxy.refuse();
 			this.shop.connectTo(proxy.jdbcUrl(this.shop.url()))

@@ -14,6 +14,7 @@ import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
 import dev.workhorse.autoconfigure.actuate.WorkhorseEndpointAutoConfiguration;
 import dev.workhorse.autoconfigure.health.WorkhorseHealthContributorAutoConfiguration;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
 import org.postgresql.Driver;
@@ -57,6 +58,9 @@ final class Shop {
 
 	private static final String EAGER_PUSHES = "LazyInitializationExcludeFilter.forBeanTypes(PrometheusPushGatewayManager.class)";
 
+	/** The name of the migrated template, and of the role that owns its schema. */
+	private static final String TEMPLATE = "pattern";
+
 	private static final AtomicInteger count = new AtomicInteger();
 
 	/** The name of the role and of the database. */
@@ -82,12 +86,29 @@ final class Shop {
 	Shop(PostgresServer server) {
 		this.server = server;
 		JdbcTemplate admin = signIn(server.jdbcUrl());
+		if (admin.queryForObject("select to_regrole(?) is null", Boolean.class, TEMPLATE)) {
+			createTemplate(admin);
+		}
 		admin.execute("create role %s login password '%s'".formatted(this.name, PASSWORD));
-		admin.execute("create database %1$s owner %1$s".formatted(this.name));
-		this.url = "%s?user=%s&password=%s".formatted(server.jdbcUrl(this.name).split("\\?", -1)[0], this.name,
-				PASSWORD);
+		admin.execute("create database %1$s owner %1$s template %2$s".formatted(this.name, TEMPLATE));
+		superuser().execute("reassign owned by %s to %s".formatted(TEMPLATE, this.name));
+		this.url = urlOf(this.name);
 		set("management.endpoints.web.exposure.include=health,workhorse", "spring.datasource.hikari.minimum-idle=0",
 				"workhorse.worker.name=web-1", "workhorse.worker.shutdown-grace=0s");
+	}
+
+	// A copy of the schema costs much less than a migration. The superuser owns the
+	// template itself, because "reassign owned" also moves databases.
+	private void createTemplate(JdbcTemplate admin) {
+		admin.execute("create role %s login password '%s'".formatted(TEMPLATE, PASSWORD));
+		admin.execute("create database " + TEMPLATE);
+		admin.execute("grant create on database %1$s to %1$s".formatted(TEMPLATE));
+		Workhorse.builder(new SimpleDriverDataSource(new Driver(), urlOf(TEMPLATE))).build().prepareSchema();
+	}
+
+	private String urlOf(String roleAndDatabase) {
+		String address = this.server.jdbcUrl(roleAndDatabase).split("\\?", -1)[0];
+		return "%s?user=%s&password=%s".formatted(address, roleAndDatabase, PASSWORD);
 	}
 
 	String url() {
