@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * Collects the lines that the test's thread and all later threads log. Older threads
  * belong to the cached applications of other tests.
  */
-final class NewLogLines extends AppenderBase<ILoggingEvent> implements AutoCloseable {
+public final class NewLogLines extends AppenderBase<ILoggingEvent> implements AutoCloseable {
 
 	private final Logger root = (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
 
@@ -22,7 +22,7 @@ final class NewLogLines extends AppenderBase<ILoggingEvent> implements AutoClose
 
 	private final List<String> lines = new CopyOnWriteArrayList<>();
 
-	NewLogLines() {
+	public NewLogLines() {
 		this.olderThreads.remove(Thread.currentThread());
 		setContext(this.root.getLoggerContext());
 		start();
@@ -36,7 +36,7 @@ final class NewLogLines extends AppenderBase<ILoggingEvent> implements AutoClose
 		}
 	}
 
-	List<String> containing(String text) {
+	public List<String> containing(String text) {
 		return this.lines.stream().filter((line) -> line.contains(text)).toList();
 	}
 

@@ -97,10 +97,9 @@ class DataRecipesIntegrationTests {
 	void restoredJobsRunUnlessTheyAreCancelledFirst() {
 		String noWorker = Recipe.of("retention.md", "Restore a backup").inline("workhorse.worker");
 		Workhorse client = this.database.client();
-		try (ChildJvm node = shop.configure(this.database.jdbcUrl(), noWorker).startNode()) {
+		try (ShopNode node = new ShopNode(this.database.jdbcUrl(), noWorker)) {
 			client.jobs().cancel(waiting, AUDIT);
-			node.terminate();
-			node.exitCode();
+			assertThat(node.linesContaining("Working on queues")).isEmpty();
 		}
 		assertThatTheShopGoesOn(this.database.jdbcUrl(), client, JobState.CANCELLED);
 		this.database.assertThatItHasTheClutter("shop");
@@ -119,7 +118,7 @@ class DataRecipesIntegrationTests {
 		shop.run(recipe.inline("pg_restore") + " " + recipe.inline("--no-acl"));
 		this.database.signIn("postgres", "shop").execute("grant pg_read_all_data to reader");
 		assertThatReaderEmitsUntil(
-				() -> shop.configure(this.database.jdbcUrl(), recipe.inline("workhorse.worker")).startNode().close());
+				() -> new ShopNode(this.database.jdbcUrl(), recipe.inline("workhorse.worker")).close());
 	}
 
 	private void assertThatReaderEmitsUntil(Runnable closing) {
@@ -140,7 +139,7 @@ class DataRecipesIntegrationTests {
 		this.database.jdbc().execute(Recipe.of("retention.md", "Copy production to staging").block("sql"));
 		// as a migration does, before any node has declared its subscriptions
 		this.database.jdbc().execute("begin; select workhorse.emit('migrated', '1'); rollback");
-		try (ChildJvm node = shop.configure(this.database.jdbcUrl(), "workhorse.keys.pepper=staging").startNode()) {
+		try (ShopNode node = new ShopNode(this.database.jdbcUrl(), "workhorse.keys.pepper=staging")) {
 			Workhorse client = Workhorse.builder(this.database.jdbc().getDataSource()).pepper("staging").build();
 			UUID own = enqueueWithKey(client);
 			ShopDatabase.await(client, own, JobState.SUCCEEDED);
@@ -148,7 +147,7 @@ class DataRecipesIntegrationTests {
 				.queryForList("select id from workhorse.job union all select id from workhorse.event", UUID.class))
 				.containsExactly(own);
 			assertThat(client.recurringJobs().find("report-7")).isEmpty();
-			assertThat(node.lines()).noneMatch((line) -> line.contains(" ERROR "));
+			assertThat(node.linesContaining("ERROR ")).isEmpty();
 		}
 	}
 
@@ -184,7 +183,7 @@ class DataRecipesIntegrationTests {
 		List<String> steps = Recipe.of("retention.md", "Move with logical replication").blocks("bash");
 		assertThat(steps).hasSize(2);
 		UUID late;
-		try (ChildJvm node = shop.configure(this.database.jdbcUrl(), SHORT_LEASE).startNode()) {
+		try (ShopNode node = new ShopNode(this.database.jdbcUrl(), SHORT_LEASE)) {
 			shop.run(steps.get(0));
 			subscribe(target);
 			assertThat(this.database.jdbc().update("delete from visit where page = '/cart'")).isOne();
@@ -192,7 +191,11 @@ class DataRecipesIntegrationTests {
 			late = client.queue().enqueue(new SendMail(3, "confirmation"));
 			ShopDatabase.await(client, late, JobState.SUCCEEDED);
 			cancelANewJob(client);
-			assertThat(node.lines()).noneMatch((line) -> line.contains("publication"));
+			assertThat(node.linesContaining("ERROR ")).isEmpty();
+		}
+		// A node looks at publications only when it starts.
+		try (ShopNode node = new ShopNode(this.database.jdbcUrl(), SHORT_LEASE)) {
+			assertThat(node.linesContaining("A publication keeps")).isEmpty();
 		}
 		awaitLastChanges();
 		shop.run(steps.get(1));
@@ -242,12 +245,13 @@ class DataRecipesIntegrationTests {
 		Long copied = jdbc.queryForObject(lastNote, Long.class);
 		cancelANewJob(client);
 		assertThat(jdbc.queryForObject(lastNote, Long.class)).as("the sequence goes on").isGreaterThan(copied);
-		try (ChildJvm node = shop.configure(jdbcUrl, SHORT_LEASE).startNode()) {
+		try (ShopNode node = new ShopNode(jdbcUrl, SHORT_LEASE)) {
+			assertThat(node.linesContaining("Starting Workhorse")).hasSize(1);
 			ShopDatabase.await(client, running, JobState.SUCCEEDED);
 			ShopDatabase.await(client, waiting, endOfWaitingJob);
 			assertThat(enqueueWithKey(client)).isEqualTo(keyed);
 			assertThat(client.recurringJobs().find("report-7")).isPresent();
-			assertThat(node.lines()).noneMatch((line) -> line.contains(" ERROR "));
+			assertThat(node.linesContaining("ERROR ")).isEmpty();
 		}
 	}
 
