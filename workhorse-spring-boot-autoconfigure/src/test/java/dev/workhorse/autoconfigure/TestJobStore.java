@@ -13,6 +13,7 @@ import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.DatabaseClock;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.jspecify.annotations.NullMarked;
@@ -37,6 +38,17 @@ public final class TestJobStore {
 
 	public static TestDatabase migratedDatabase() {
 		return TestDatabase.create("workhorse", (dataSource) -> Workhorse.builder(dataSource).build().prepareSchema());
+	}
+
+	/**
+	 * Borrow an emptied database that has a {@link DatabaseClock}. The sessions of its
+	 * own pool keep their plans, which suits a class that needs a database for each test.
+	 */
+	public static TestDatabase borrowedDatabase() {
+		return TestDatabase.borrow("workhorse_with_clock", (dataSource) -> {
+			Workhorse.builder(dataSource).build().prepareSchema();
+			DatabaseClock.install(dataSource);
+		});
 	}
 
 	public static TestDatabase emptyDatabase() {

@@ -98,14 +98,14 @@ public final class SteppedWorkers implements AutoCloseable {
 
 	// Waits for two rounds, because the first may have begun before the call.
 	private static void step(Loop loop) {
-		long rounds = loop.rounds() + 2;
-		await("a round of " + loop).until(() -> {
-			boolean finished = loop.rounds() >= rounds;
-			if (!finished) {
-				loop.wake();
-			}
-			return finished;
-		});
+		awaitRound(loop);
+		awaitRound(loop);
+	}
+
+	private static void awaitRound(Loop loop) {
+		long before = loop.rounds();
+		loop.wake();
+		await("a round of " + loop).until(() -> loop.rounds() > before);
 	}
 
 	private static void poll(JobPromoter promoter) {

@@ -52,7 +52,7 @@ abstract class AbstractIncidentTests {
 			+ "|failure_ratio|blocked_keys|paused|paused_indefinitely_seconds)(?:\\{.*})?) (\\S+)$");
 
 	@AutoClose
-	final TestDatabase database = TestJobStore.migratedDatabase();
+	final TestDatabase database = TestJobStore.borrowedDatabase();
 
 	final JdbcTemplate jdbc = new JdbcTemplate(this.database.dataSource());
 
