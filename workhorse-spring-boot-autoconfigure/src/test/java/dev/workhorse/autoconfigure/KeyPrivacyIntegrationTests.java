@@ -152,6 +152,7 @@ class KeyPrivacyIntegrationTests {
 
 	private static ConfigurableApplicationContext application() {
 		return new SpringApplicationBuilder(Shop.class).properties(TestJobStore.properties(database))
+			.properties(ExtrasOnRequest.ALL)
 			.properties(Map.of("server.port", "0", "spring.flyway.enabled", "false", "spring.liquibase.enabled",
 					"false", "spring.data.jpa.repositories.enabled", "false",
 					"management.endpoints.web.exposure.include", "*", "management.endpoint.health.show-details",

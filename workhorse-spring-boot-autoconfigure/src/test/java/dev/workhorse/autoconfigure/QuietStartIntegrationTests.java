@@ -74,6 +74,7 @@ class QuietStartIntegrationTests {
 		int before = output.getAll().length();
 		new SpringApplicationBuilder(Shop.class).web(WebApplicationType.NONE)
 			.properties(TestJobStore.properties(database))
+			.properties(ExtrasOnRequest.ALL)
 			.properties("spring.flyway.enabled=false", "spring.liquibase.enabled=false", "spring.main.banner-mode=off",
 					"spring.main.log-startup-info=false", "logging.level.liquibase=info")
 			// the package of this test also has the entities of other tests

@@ -8,6 +8,7 @@ import java.util.concurrent.FutureTask;
 import dev.workhorse.ConcurrencyKey;
 import dev.workhorse.JobType;
 import dev.workhorse.Queue;
+import dev.workhorse.autoconfigure.ExtrasOnRequest;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.operations.Audit;
@@ -130,6 +131,7 @@ class JpaTrapsDocsIntegrationTests {
 
 	private ConfigurableApplicationContext start(String... settings) {
 		return new SpringApplicationBuilder(Application.class).properties(TestJobStore.properties(this.database))
+			.properties(ExtrasOnRequest.JPA)
 			.properties("server.port=0", "spring.flyway.enabled=false", "spring.liquibase.enabled=false",
 					"spring.data.jpa.repositories.enabled=false", "spring.main.banner-mode=off")
 			.run(settings);

@@ -3,6 +3,7 @@ package dev.workhorse.docs;
 import java.util.UUID;
 
 import dev.workhorse.Queue;
+import dev.workhorse.autoconfigure.ExtrasOnRequest;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.testsupport.Kind;
@@ -48,6 +49,7 @@ class SeveralDatabasesIntegrationTests {
 	static void start() {
 		context = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
 			.properties(TestJobStore.properties(main))
+			.properties(ExtrasOnRequest.JPA)
 			.properties("jobs.url=" + jobs.jdbcUrl(), "spring.flyway.enabled=false", "spring.liquibase.enabled=false",
 					"spring.jpa.hibernate.ddl-auto=update", "spring.data.jpa.repositories.enabled=false",
 					"spring.main.banner-mode=off")

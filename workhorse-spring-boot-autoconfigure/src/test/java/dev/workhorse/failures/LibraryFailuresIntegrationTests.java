@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 import dev.workhorse.Queue;
+import dev.workhorse.autoconfigure.ExtrasOnRequest;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.failures.CatchingHandlers.Call;
 import dev.workhorse.operations.Jobs;
@@ -99,6 +100,7 @@ class LibraryFailuresIntegrationTests {
 				insert into seat values (1, 'ada', 5)""");
 		context = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
 			.properties(TestJobStore.properties(database))
+			.properties(ExtrasOnRequest.JPA)
 			.properties("spring.flyway.enabled=false", "spring.liquibase.enabled=false",
 					"spring.data.jpa.repositories.enabled=false", "spring.main.banner-mode=off",
 					"workhorse.enqueue.retry-policy=fixed:1ms")

@@ -6,6 +6,7 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.ConcurrencyKeyResolver;
+import dev.workhorse.autoconfigure.ExtrasOnRequest;
 import dev.workhorse.docs.BatchTenantInterceptor;
 import dev.workhorse.docs.TenantInterceptor;
 
@@ -61,6 +62,7 @@ public class ProductionApplication {
 		return new SpringApplicationBuilder(ProductionApplication.class).web(WebApplicationType.NONE)
 			.properties("spring.flyway.enabled=false", "spring.liquibase.enabled=false", "spring.main.banner-mode=off",
 					"workhorse.enqueue.retry-policy=fixed:10ms", "workhorse.worker.poll-interval=100ms")
+			.properties(ExtrasOnRequest.ALL)
 			.properties(properties)
 			.run();
 	}

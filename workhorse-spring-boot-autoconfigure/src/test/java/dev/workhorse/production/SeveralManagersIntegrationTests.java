@@ -9,6 +9,7 @@ import javax.sql.DataSource;
 
 import dev.workhorse.JobStoreException;
 import dev.workhorse.Queue;
+import dev.workhorse.autoconfigure.ExtrasOnRequest;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
@@ -79,6 +80,7 @@ class SeveralManagersIntegrationTests {
 		new JdbcTemplate(unrelated.dataSource()).execute("create table booking (id serial)");
 		context = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
 			.properties(TestJobStore.properties(database))
+			.properties(ExtrasOnRequest.JPA)
 			.properties("spring.flyway.enabled=false", "spring.liquibase.enabled=false",
 					"spring.jpa.hibernate.ddl-auto=none", "spring.data.jpa.repositories.enabled=false",
 					"spring.main.banner-mode=off")

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
+import dev.workhorse.autoconfigure.ExtrasOnRequest;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
@@ -34,7 +35,7 @@ final class RunningShop implements AutoCloseable {
 	final TestDatabase globex = TestJobStore.emptyDatabase();
 
 	final ConfigurableApplicationContext context = new SpringApplicationBuilder(ShopApplication.class)
-		.properties("spring.config.location=classpath:shop/shop.properties")
+		.properties("spring.config.location=classpath:shop/shop.properties", ExtrasOnRequest.ALL)
 		.properties(pool("acme", this.acme))
 		.properties(pool("globex", this.globex))
 		.run();

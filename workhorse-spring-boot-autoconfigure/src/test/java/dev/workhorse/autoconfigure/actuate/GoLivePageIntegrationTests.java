@@ -1,6 +1,7 @@
 package dev.workhorse.autoconfigure.actuate;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.workhorse.autoconfigure.ExtrasOnRequest;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
@@ -20,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class GoLivePageIntegrationTests {
 
 	@RegisterExtension
-	static final PageFixture page = new PageFixture(Shop.class, "workhorse.worker.name=shop@web-1",
+	static final PageFixture page = new PageFixture(Shop.class, ExtrasOnRequest.JPA, "workhorse.worker.name=shop@web-1",
 			"workhorse.go-live.accept=metrics");
 
 	@Test

@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 import dev.workhorse.Queue;
+import dev.workhorse.autoconfigure.ExtrasOnRequest;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
@@ -75,6 +76,7 @@ class LostConnectionIntegrationTests {
 	static void start(WebApplicationType stack) {
 		shop = new SpringApplicationBuilder(Shop.class, Orders.class, Advice.class).web(stack)
 			.properties(TestJobStore.properties(database))
+			.properties(ExtrasOnRequest.JPA)
 			.properties("server.port=0", "spring.main.banner-mode=off", "spring.flyway.enabled=false",
 					"spring.liquibase.enabled=false", "workhorse.worker.enabled=false",
 					"management.endpoints.web.exposure.include=workhorse",

@@ -14,6 +14,7 @@ import javax.sql.DataSource;
 
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
+import dev.workhorse.autoconfigure.ExtrasOnRequest;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.docs.TenantStores;
 import dev.workhorse.handler.JobContext;
@@ -82,6 +83,7 @@ class StoresIntegrationTests {
 		new JdbcTemplate(broken.dataSource()).execute("create schema workhorse; create table workhorse.stranger ()");
 		context = new SpringApplicationBuilder(Application.class).web(WebApplicationType.SERVLET)
 			.properties(TestJobStore.properties(broken))
+			.properties(ExtrasOnRequest.JPA)
 			.properties("server.port=0", "server.address=127.0.0.1", "spring.flyway.enabled=false",
 					"spring.liquibase.enabled=false", "spring.data.jpa.repositories.enabled=false",
 					"spring.jpa.open-in-view=false", "spring.main.banner-mode=off",

@@ -10,6 +10,7 @@ import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.Queue;
+import dev.workhorse.autoconfigure.ExtrasOnRequest;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.conductor.InvokeOptions;
@@ -68,6 +69,7 @@ class TracingIntegrationTests {
 	static void startApplication() {
 		context = new SpringApplicationBuilder(Shop.class).web(WebApplicationType.NONE)
 			.properties(TestJobStore.properties(database))
+			.properties(ExtrasOnRequest.TRACING)
 			.properties("spring.flyway.enabled=false", "spring.liquibase.enabled=false", "spring.main.banner-mode=off",
 					"management.tracing.sampling.probability=1.0")
 			.run();

@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 import dev.workhorse.Queue;
+import dev.workhorse.autoconfigure.ExtrasOnRequest;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.testsupport.Kind;
 import jakarta.persistence.Entity;
@@ -82,8 +83,9 @@ class AfterCommitIntegrationTests {
 	}
 
 	private static TransactionalApplication start(Class<?> shop, boolean autoCommit, String hibernate) {
-		return TransactionalApplication.start(shop, "spring.datasource.hikari.auto-commit=" + autoCommit,
-				"spring.datasource.hikari.maximum-pool-size=1", "spring.datasource.hikari.connection-timeout=10000",
+		return TransactionalApplication.start(shop, ExtrasOnRequest.JPA,
+				"spring.datasource.hikari.auto-commit=" + autoCommit, "spring.datasource.hikari.maximum-pool-size=1",
+				"spring.datasource.hikari.connection-timeout=10000",
 				"spring.jpa.properties.hibernate.connection.handling_mode=DELAYED_ACQUISITION_AND_" + hibernate);
 	}
 

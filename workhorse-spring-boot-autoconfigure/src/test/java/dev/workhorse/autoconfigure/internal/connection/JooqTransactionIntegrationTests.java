@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueOutcome;
 import dev.workhorse.Queue;
+import dev.workhorse.autoconfigure.ExtrasOnRequest;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AutoClose;
@@ -13,7 +14,6 @@ import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -26,7 +26,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class JooqTransactionIntegrationTests {
 
 	@AutoClose
-	private static final TransactionalApplication application = TransactionalApplication.start(Shop.class);
+	private static final TransactionalApplication application = TransactionalApplication.start(Shop.class,
+			ExtrasOnRequest.JOOQ);
 
 	private static final DSLContext jooq = application.bean(DSLContext.class);
 
@@ -116,7 +117,7 @@ class JooqTransactionIntegrationTests {
 	}
 
 	@SpringBootConfiguration(proxyBeanMethods = false)
-	@EnableAutoConfiguration(exclude = HibernateJpaAutoConfiguration.class)
+	@EnableAutoConfiguration
 	static class Shop {
 
 	}

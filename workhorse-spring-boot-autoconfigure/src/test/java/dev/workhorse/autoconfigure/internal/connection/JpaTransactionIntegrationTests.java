@@ -15,10 +15,12 @@ import dev.workhorse.EnqueueOutcome;
 import dev.workhorse.JobKey;
 import dev.workhorse.Queue;
 import dev.workhorse.ReadOnlyTransactionException;
+import dev.workhorse.autoconfigure.ExtrasOnRequest;
 import dev.workhorse.internal.api.PayloadType;
 import dev.workhorse.internal.json.ReadBack;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.payload.PayloadCodec;
+import dev.workhorse.testsupport.Kind;
 import jakarta.persistence.CollectionTable;
 import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Entity;
@@ -29,6 +31,7 @@ import jakarta.persistence.Table;
 import org.hibernate.proxy.HibernateProxy;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,7 +55,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class JpaTransactionIntegrationTests {
 
 	@AutoClose
-	private static final TransactionalApplication application = TransactionalApplication.start(Shop.class);
+	private static final TransactionalApplication application = TransactionalApplication.start(Shop.class,
+			ExtrasOnRequest.JPA);
 
 	private static final Orders orders = application.bean(Orders.class);
 
@@ -135,8 +139,9 @@ class JpaTransactionIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void entityAndJobAreOneTransactionWhereHibernateReleasesConnectionsAfterEach() {
-		try (TransactionalApplication other = TransactionalApplication.start(Shop.class,
+		try (TransactionalApplication other = TransactionalApplication.start(Shop.class, ExtrasOnRequest.JPA,
 				"spring.jpa.properties.hibernate.connection"
 						+ ".handling_mode=DELAYED_ACQUISITION_AND_RELEASE_AFTER_TRANSACTION")) {
 			UUID committed = other.bean(Orders.class).place("committed", 1);

@@ -10,6 +10,7 @@ import com.zaxxer.hikari.HikariPoolMXBean;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.RetryPolicy;
+import dev.workhorse.autoconfigure.ExtrasOnRequest;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
@@ -72,6 +73,7 @@ class JpaTransactionalHandlerIntegrationTests {
 			.execute("create table counter (name text primary key, value int not null, version int not null)");
 		return new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
 			.properties(TestJobStore.properties(database))
+			.properties(ExtrasOnRequest.JPA)
 			.properties("spring.flyway.enabled=false", "spring.liquibase.enabled=false",
 					"spring.jpa.hibernate.ddl-auto=none", "spring.data.jpa.repositories.enabled=false",
 					"spring.main.banner-mode=off")

@@ -1,5 +1,6 @@
 package dev.workhorse.autoconfigure.internal.handler.ending;
 
+import dev.workhorse.autoconfigure.ExtrasOnRequest;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
 import dev.workhorse.testsupport.Kind;
@@ -23,12 +24,14 @@ import org.springframework.context.annotation.Import;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
+import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 
 /**
  * The endings of an attempt that writes with JPA.
  */
 @SpringJUnitConfig
+@TestPropertySource(properties = ExtrasOnRequest.JPA)
 @Tag(Kind.EXHAUSTIVE)
 class JpaEndingsIntegrationTests extends AbstractEndingsTests {
 
