@@ -13,9 +13,11 @@ import dev.workhorse.Queue;
 import dev.workhorse.event.DurableEventListener;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -55,6 +57,7 @@ class ConcurrencyKeysIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void eventWhoseKeyAnotherCustomerHoldsIsRefusedInsteadOfIgnored() {
 		this.application.withUserConfiguration(Invoices.class).run((context) -> {
 			context.publishEvent(new Invoiced("acme", "1"));
@@ -68,6 +71,7 @@ class ConcurrencyKeysIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void resolverMayDependOnTheQueue() {
 		this.application.withUserConfiguration(Customers.class).run((context) -> {
 			UUID job = context.getBean(Customers.class)
@@ -80,6 +84,7 @@ class ConcurrencyKeysIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void twoResolversStopTheStart() {
 		this.application.withBean("byTenant", ConcurrencyKeyResolver.class, () -> (name, payload) -> "tenant")
 			.withBean("byUser", ConcurrencyKeyResolver.class, () -> (name, payload) -> "user")
@@ -88,6 +93,7 @@ class ConcurrencyKeysIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void faultyAnnotationInAHandlersPayloadStopsTheStart() {
 		this.application.withUserConfiguration(Transfers.class)
 			.run((context) -> assertThat(context).getFailure()

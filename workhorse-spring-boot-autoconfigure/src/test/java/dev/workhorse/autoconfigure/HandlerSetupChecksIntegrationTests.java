@@ -13,9 +13,11 @@ import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -78,6 +80,7 @@ class HandlerSetupChecksIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void forgottenLazyBeanWarnsWithoutBeingCreated() {
 		this.application.withBean("lazy", HandlerDefinition.class, () -> {
 			throw new IllegalStateException("Created");
@@ -85,6 +88,7 @@ class HandlerSetupChecksIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void webNodeNeedNotRegisterTheBean() {
 		this.withBean.withPropertyValues("workhorse.worker.enabled=false")
 			.run((context) -> assertThat(warnings(context)).isEmpty());
@@ -92,6 +96,7 @@ class HandlerSetupChecksIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { LazyRegistration.class, RegistrationByRole.class })
+	@Tag(Kind.EXHAUSTIVE)
 	void otherWaysToRegisterDoNotWarn(Class<?> registration) {
 		this.withBean.withUserConfiguration(registration).run((context) -> assertThat(warnings(context)).isEmpty());
 	}

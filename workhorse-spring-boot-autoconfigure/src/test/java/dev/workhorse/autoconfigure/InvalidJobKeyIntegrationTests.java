@@ -11,10 +11,12 @@ import dev.workhorse.JobType;
 import dev.workhorse.Queue;
 import dev.workhorse.event.DurableEventListener;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -49,17 +51,20 @@ class InvalidJobKeyIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void longKeyOfSeveralMembersNamesThemAll() {
 		assertThatRefusalNames(() -> this.queue.enqueue(new Refund("x".repeat(300), "y".repeat(300))),
 				"Refund.paymentId", "Refund.reason");
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void oneOfSeveralMembersMayBeBlank() {
 		assertThat(this.workhorse.jobs().find(this.queue.enqueue(new Refund("pay_81", "")))).isPresent();
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void foundIsOnlyTheDefectOfTheValue() {
 		assertThatFoundIsBlank("key", () -> this.queue.enqueue(BLANK));
 		assertThatFoundIsBlank("requests[0].key",

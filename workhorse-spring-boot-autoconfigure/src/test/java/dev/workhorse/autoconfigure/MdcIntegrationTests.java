@@ -8,11 +8,13 @@ import dev.workhorse.conductor.Conductor;
 import dev.workhorse.event.DurableEventListener;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.MDC;
@@ -66,6 +68,7 @@ class MdcIntegrationTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
+	@Tag(Kind.EXHAUSTIVE)
 	void valuesThatCannotBeStoredAreNamedOnce(CapturedOutput output) {
 		MDC.put("user", "x".repeat(5_000));
 		MDC.put("secret", "a\0b");

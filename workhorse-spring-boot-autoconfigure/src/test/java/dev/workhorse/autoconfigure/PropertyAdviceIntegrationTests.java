@@ -1,8 +1,10 @@
 package dev.workhorse.autoconfigure;
 
 import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -25,6 +27,7 @@ class PropertyAdviceIntegrationTests {
 		.withBean(WorkhorseCustomizer.class, () -> WorkhorseBuilder::manual);
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void graceThatFitsKubernetesIsNotMentioned(CapturedOutput output) {
 		this.application
 			.withPropertyValues("workhorse.worker.shutdown-grace=20s", "spring.main.cloud-platform=kubernetes")
@@ -42,6 +45,7 @@ class PropertyAdviceIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void nodeWithoutAWorkerSpeaksOfRetentionOnlyIfItsOwnIsOverruled(CapturedOutput output) {
 		ApplicationContextRunner web = this.application.withPropertyValues("workhorse.worker.enabled=false");
 		this.application.withPropertyValues("workhorse.retention.succeeded=90d", "spring.application.name=shop")

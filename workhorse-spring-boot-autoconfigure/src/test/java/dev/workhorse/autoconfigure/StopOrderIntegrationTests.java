@@ -9,9 +9,11 @@ import dev.workhorse.handler.JobHandler;
 import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -44,11 +46,13 @@ class StopOrderIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void listenerStopsTheWorkerBeforeAClientInTheDefaultPhase() {
 		assertRunningJobSucceeds(this.application.withBean(Client.class).withBean(WorkerFirst.class));
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void handlerBeanCanAwaitAJobWhileItStops() {
 		this.application.withBean(Client.class).withBean(Caller.class).run((context) -> {
 			Caller caller = context.getBean(Caller.class);
@@ -58,6 +62,7 @@ class StopOrderIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void beanCanTellAHandlerToFinish() {
 		this.application.withBean(Client.class).run((context) -> {
 			Mailer mailer = context.getBean(Mailer.class);

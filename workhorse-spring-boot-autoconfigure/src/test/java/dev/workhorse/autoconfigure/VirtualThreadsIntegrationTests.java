@@ -26,9 +26,11 @@ import dev.workhorse.EnqueueResult;
 import dev.workhorse.Queue;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.internal.loop.HandlerInterrupts;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
@@ -65,6 +67,7 @@ class VirtualThreadsIntegrationTests {
 
 	@Test
 	@EnabledForJreRange(min = JRE.JAVA_21)
+	@Tag(Kind.EXHAUSTIVE)
 	void computingHandlersOnPlatformThreadsLeaveVirtualThreadsToTheProbes() {
 		int carriers = Runtime.getRuntime().availableProcessors();
 		application(true)
@@ -98,6 +101,7 @@ class VirtualThreadsIntegrationTests {
 
 	@Test
 	@EnabledForJreRange(min = JRE.JAVA_21)
+	@Tag(Kind.EXHAUSTIVE)
 	void timeoutEndsAReadFromASocket() {
 		application(true).run((context) -> {
 			context.getBean(Queue.class)
@@ -109,6 +113,7 @@ class VirtualThreadsIntegrationTests {
 
 	@Test
 	@EnabledForJreRange(min = JRE.JAVA_21)
+	@Tag(Kind.EXHAUSTIVE)
 	void thousandsOfHandlersRunAtOnce() {
 		application(true).withPropertyValues("workhorse.worker.queues.default.concurrency=" + SLOTS).run((context) -> {
 			for (int i = 0; i < SLOTS / 100; i++) {
@@ -123,6 +128,7 @@ class VirtualThreadsIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	@EnabledForJreRange(min = JRE.JAVA_21)
+	@Tag(Kind.EXHAUSTIVE)
 	void interruptOfAVirtualThreadReachesNobodyElse(boolean keys) {
 		TestJobStore.application(database)
 			.withPropertyValues("spring.datasource.hikari.maximum-pool-size=10")

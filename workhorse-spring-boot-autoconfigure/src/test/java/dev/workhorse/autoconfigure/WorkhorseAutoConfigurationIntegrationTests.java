@@ -27,9 +27,11 @@ import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.observation.WorkhorseListener.EnqueueDecided;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
@@ -86,6 +88,7 @@ class WorkhorseAutoConfigurationIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void ownWorkhorseReplacesTheConfiguredOneAndIsStarted() {
 		Workhorse own = Workhorse.builder(database.dataSource()).schema("own").build();
 		own.prepareSchema();
@@ -128,6 +131,7 @@ class WorkhorseAutoConfigurationIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void annotatedDataSourceIsEnoughEvenIfItIsNoDefaultCandidate() {
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(WorkhorseAutoConfiguration.class))
 			.withUserConfiguration(OwnDatabaseForJobs.class)
@@ -138,6 +142,7 @@ class WorkhorseAutoConfigurationIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void jobsInADatabaseOfTheirOwnLeaveTheApplicationItsOwn() {
 		try (TestDatabase other = TestJobStore.emptyDatabase()) {
 			TestJobStore.application(other).withUserConfiguration(OwnDatabaseForJobs.class).run((context) -> {
@@ -188,6 +193,7 @@ class WorkhorseAutoConfigurationIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void customizersComeAfterTheProperties() {
 		application()
 			.withBean(WorkhorseCustomizer.class, () -> (builder) -> builder.name("customized").workOn("own", 2))
@@ -200,6 +206,7 @@ class WorkhorseAutoConfigurationIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void lazyApplicationRunsJobsFromItsStartOn() {
 		UUID id = Workhorse.builder(database.dataSource()).build().queue().enqueue("orders.ship", new Order("A-9", 1));
 		application()
@@ -212,6 +219,7 @@ class WorkhorseAutoConfigurationIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void childContextUsesTheQueueOfItsParent() {
 		application().withUserConfiguration(Orders.class)
 			.run((parent) -> new ApplicationContextRunner().withParent(parent)
@@ -253,6 +261,7 @@ class WorkhorseAutoConfigurationIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void listenersAreToldAndMayUseTheDatabaseThemselves() {
 		application().withBean(Listener.class).run((context) -> {
 			UUID id = context.getBean(Queue.class).enqueue("orders.none", null);
@@ -293,6 +302,7 @@ class WorkhorseAutoConfigurationIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void nodesWithOnePepperRecogniseKeysAndOneWithAnotherDoesNotStart() {
 		EnqueueOptions options = EnqueueOptions.idempotencyKey("the same key twice");
 		ApplicationContextRunner node = application().withPropertyValues("workhorse.schema.name=peppered",
@@ -313,6 +323,7 @@ class WorkhorseAutoConfigurationIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void workerStartsAndStopsAndStartsAgain() {
 		application().withUserConfiguration(Orders.class).run((context) -> {
 			WorkhorseLifecycle lifecycle = context.getBean(WorkhorseLifecycle.class);

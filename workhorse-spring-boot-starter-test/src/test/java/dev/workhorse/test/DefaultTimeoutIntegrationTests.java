@@ -25,8 +25,10 @@ import dev.workhorse.recurring.Recurring;
 import dev.workhorse.runtime.JobStore;
 import dev.workhorse.runtime.JobStores;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -63,6 +65,7 @@ class DefaultTimeoutIntegrationTests {
 
 	@Nested
 	@AutoConfigureWorkhorse(workers = true)
+	@Tag(Kind.EXHAUSTIVE)
 	class OnAWorker extends Scenarios {
 
 	}
@@ -70,6 +73,7 @@ class DefaultTimeoutIntegrationTests {
 	@Nested
 	@AutoConfigureWorkhorse(workers = true)
 	@Import(OneTenant.class)
+	@Tag(Kind.EXHAUSTIVE)
 	class InTheStoreOfATenant extends Scenarios {
 
 	}

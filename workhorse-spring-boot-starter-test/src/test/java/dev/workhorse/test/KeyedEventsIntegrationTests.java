@@ -9,6 +9,8 @@ import dev.workhorse.ConcurrencyKey;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -23,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @SpringBootTest(classes = { Shop.class, KeyedEventsIntegrationTests.Ledger.class },
 		properties = "workhorse.worker.queues.ledger.ordered=true")
+@Tag(Kind.EXHAUSTIVE)
 class KeyedEventsIntegrationTests {
 
 	@Autowired

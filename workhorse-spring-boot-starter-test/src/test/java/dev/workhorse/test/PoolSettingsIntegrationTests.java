@@ -5,7 +5,9 @@ import java.time.Duration;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -22,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 		properties = { "spring.datasource.hikari.auto-commit=false",
 				"spring.datasource.hikari.data-source-properties.prepareThreshold=-1" })
 @AutoConfigureWorkhorse
+@Tag(Kind.EXHAUSTIVE)
 class PoolSettingsIntegrationTests {
 
 	@Autowired

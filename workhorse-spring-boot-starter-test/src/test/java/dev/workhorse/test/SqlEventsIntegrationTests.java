@@ -8,9 +8,11 @@ import javax.sql.DataSource;
 
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -70,6 +72,7 @@ class SqlEventsIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void schemaOfTheApplicationIsUsedAndStays() {
 		this.jdbc.execute("create schema jobs");
 		JobTester jobs = begin(Renamed.class);
@@ -80,6 +83,7 @@ class SqlEventsIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void testWithoutThePropertyMayCreateTheSchemaOfProductionItself() {
 		begin(WithoutProperty.class);
 		assertThat(schemas()).doesNotContain("workhorse");
@@ -87,6 +91,7 @@ class SqlEventsIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void sqlMayEmitAnEventThatNobodySubscribesTo() {
 		begin(WithoutSubscriber.class);
 		assertThat(this.jdbc.queryForObject("select workhorse.emit('awaited', '1', require_subscriber => false)",
@@ -95,6 +100,7 @@ class SqlEventsIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void triggerEmitsIfAMigrationCreatesTheSchema() {
 		JobTester jobs = begin(WithMigration.class);
 		this.jdbc.execute("insert into workhorse.orders values (1)");
@@ -102,11 +108,13 @@ class SqlEventsIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void runnerMayEmitBeforeTheFirstTest() {
 		assertThat(begin(WithRunner.class)).isNotNull();
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void realStoreIsNamedOnce(CapturedOutput output) {
 		Workhorse.builder(database.dataSource()).build().prepareSchema();
 		begin(WithoutProperty.class);
@@ -117,6 +125,7 @@ class SqlEventsIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void realStoreTakesTheFunctionOverAndKeepsIt() {
 		begin(Plain.class);
 		Workhorse.builder(database.dataSource()).build().prepareSchema();
@@ -127,6 +136,7 @@ class SqlEventsIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void eventReachesTheTestOnceTheFunctionOfAMigrationIsDropped() {
 		Workhorse.builder(database.dataSource()).build().prepareSchema();
 		this.jdbc.execute("drop function workhorse.emit");

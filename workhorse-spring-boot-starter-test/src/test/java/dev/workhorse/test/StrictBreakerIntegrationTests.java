@@ -6,6 +6,8 @@ import java.util.UUID;
 import dev.workhorse.Queue;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -18,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 		"workhorse.worker.queues.default.strict-breaker=true" })
 @AutoConfigureWorkhorse
 @ContextConfiguration(classes = ScenarioHandlers.class)
+@Tag(Kind.EXHAUSTIVE)
 class StrictBreakerIntegrationTests {
 
 	@Test

@@ -78,8 +78,7 @@ class AnonymousAccessIntegrationTests {
 	}
 
 	static Stream<Arguments> withoutALogin() {
-		return Stream.of(Arguments.of(Unsecured.class, WebApplicationType.SERVLET, SAME_PORT),
-				Arguments.of(Unsecured.class, WebApplicationType.REACTIVE, OWN_PORT),
+		return Stream.of(Arguments.of(Unsecured.class, WebApplicationType.REACTIVE, OWN_PORT),
 				Arguments.of(Skipping.class, WebApplicationType.SERVLET, SAME_PORT));
 	}
 
@@ -88,10 +87,41 @@ class AnonymousAccessIntegrationTests {
 				Arguments.of(AnonymousToken.class, WebApplicationType.REACTIVE, SAME_PORT));
 	}
 
+	@Test
+	void requestIsRefusedWithTheCureButJmxAndJavaCallersAreNot() throws Exception {
+		start(Unsecured.class, WebApplicationType.SERVLET, "spring.jmx.enabled=true",
+				"management.endpoints.jmx.exposure.include=workhorse", "management.endpoints.jmx.domain=anonymous");
+		assertThatRequestsAreRefused();
+		Object root = this.shop.getBean(MBeanServer.class)
+			.invoke(new ObjectName("anonymous:type=Endpoint,name=Workhorse"), "jobStore", new Object[0], new String[0]);
+		assertThat(root).asString().contains("queues").doesNotContain(PROPERTY);
+		assertThat(this.shop.getBean(WorkhorseEndpointWebExtension.class).page(SecurityContext.NONE)).contains("<html");
+	}
+
 	@ParameterizedTest
-	@MethodSource({ "withoutALogin", "withAnOptionalLogin" })
-	void requestIsRefusedWithTheCure(Class<?> application, WebApplicationType type, String port) throws Exception {
+	@MethodSource("withoutALogin")
+	@Tag(Kind.EXHAUSTIVE)
+	void requestIsRefusedInOtherSetUps(Class<?> application, WebApplicationType type, String port) throws Exception {
 		start(application, type, port);
+		assertThatRequestsAreRefused();
+	}
+
+	@ParameterizedTest
+	@MethodSource("withAnOptionalLogin")
+	@Tag(Kind.EXHAUSTIVE)
+	void requestNeedsALoginAndAnActionAlsoAContentType(Class<?> application, WebApplicationType type, String port)
+			throws Exception {
+		start(application, type, port);
+		assertThatRequestsAreRefused();
+		assertThat(send(signedIn(request("/queues/" + this.queue + "?action=pause&reason=test"))
+			.POST(HttpRequest.BodyPublishers.noBody()))).startsWith("415");
+		assertThat(pausedQueues()).doesNotContain(this.queue);
+		for (HttpRequest.Builder request : List.of(page(), request(""), request("/jobs"), digest(), pause())) {
+			assertThat(send(signedIn(request))).startsWith("200");
+		}
+	}
+
+	private void assertThatRequestsAreRefused() throws Exception {
 		for (HttpRequest.Builder request : List.of(page(), request(""), request("/jobs"), digest(), pause())) {
 			assertThat(send(request)).startsWith("403")
 				.contains("require a login", PROPERTY + "=accept in a development profile");
@@ -101,25 +131,10 @@ class AnonymousAccessIntegrationTests {
 			.startsWith("403");
 		assertThat(pausedQueues()).doesNotContain(this.queue);
 		assertThat(send(request("/page/app.js"))).startsWith("200");
-		if (application == Permitting.class || application == AnonymousToken.class) {
-			for (HttpRequest.Builder request : List.of(page(), request(""), request("/jobs"), digest(), pause())) {
-				assertThat(send(signedIn(request))).startsWith("200");
-			}
-		}
-	}
-
-	@ParameterizedTest
-	@MethodSource("withAnOptionalLogin")
-	@Tag(Kind.EXHAUSTIVE)
-	void actionWithoutAContentTypeIsRefused(Class<?> application, WebApplicationType type, String port)
-			throws Exception {
-		start(application, type, port);
-		assertThat(send(signedIn(request("/queues/" + this.queue + "?action=pause&reason=test"))
-			.POST(HttpRequest.BodyPublishers.noBody()))).startsWith("415");
-		assertThat(pausedQueues()).doesNotContain(this.queue);
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void acceptedRequestIsServedAndTheAnonymousTokenSeesNoValues() throws Exception {
 		start(AnonymousToken.class, WebApplicationType.REACTIVE, PROPERTY + "=accept",
 				"management.endpoint.workhorse.show-values=when-authorized");
@@ -127,16 +142,6 @@ class AnonymousAccessIntegrationTests {
 		assertThat(send(pause())).startsWith("200");
 		assertThat(send(request("/jobs/" + job))).startsWith("200").doesNotContain("private");
 		assertThat(send(signedIn(request("/jobs/" + job)))).contains("private");
-	}
-
-	@Test
-	void jmxAndJavaCallersAreNotRefused() throws Exception {
-		start(Unsecured.class, WebApplicationType.SERVLET, "spring.jmx.enabled=true",
-				"management.endpoints.jmx.exposure.include=workhorse", "management.endpoints.jmx.domain=anonymous");
-		Object root = this.shop.getBean(MBeanServer.class)
-			.invoke(new ObjectName("anonymous:type=Endpoint,name=Workhorse"), "jobStore", new Object[0], new String[0]);
-		assertThat(root).asString().contains("queues").doesNotContain(PROPERTY);
-		assertThat(this.shop.getBean(WorkhorseEndpointWebExtension.class).page(SecurityContext.NONE)).contains("<html");
 	}
 
 	@Test

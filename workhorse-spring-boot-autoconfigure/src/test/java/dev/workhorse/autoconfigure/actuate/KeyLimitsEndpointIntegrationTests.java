@@ -24,11 +24,13 @@ import dev.workhorse.operations.KeyLimit;
 import dev.workhorse.operations.KeyLimits;
 import dev.workhorse.operations.KeyLimits.Entry;
 import dev.workhorse.operations.QueueLimits;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,6 +125,7 @@ class KeyLimitsEndpointIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "secret 100%", "secret/a\\b;c", " secret ", "secret\r\nline\n", "secret 🐴" })
+	@Tag(Kind.EXHAUSTIVE)
 	void keyWithoutJobsIsOverriddenExactlyAndNeitherShownNorLogged(String key, CapturedOutput log) throws Exception {
 		JsonNode answer = read(post("hooks", "override", Map.of("concurrencyKey", key, "concurrency", 1)));
 		assertThat(answer.path("warnings").toString()).contains("No live node serves this queue.");
@@ -170,6 +173,7 @@ class KeyLimitsEndpointIntegrationTests {
 					reset | "concurrencyKey":"acme","concurrency":1 | 'concurrency' is not supported
 					reset | "concurrencyKey":"acme","overrideId":"00000000-0000-0000-0000-000000000001" | cannot be combined
 					""")
+	@Tag(Kind.EXHAUSTIVE)
 	void badInputIsRefusedAndChangesNothing(String action, String members, String cause) throws Exception {
 		this.limits.override("hooks", "acme", ONE, AUDIT);
 		List<Entry> before = this.limits.stream().toList();
@@ -195,6 +199,7 @@ class KeyLimitsEndpointIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void listHasOnlyOverridesInForceAndItsCursorOutlivesTheirRemoval() throws Exception {
 		this.limits.set("hooks", "planned", PLAN, AUDIT);
 		this.limits.override("hooks", "ended", ONE, AUDIT);

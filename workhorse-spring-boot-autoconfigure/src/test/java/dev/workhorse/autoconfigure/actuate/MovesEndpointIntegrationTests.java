@@ -15,10 +15,12 @@ import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueuePart;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -122,6 +124,7 @@ class MovesEndpointIntegrationTests {
 			'action': 'move', 'toQueue': 'LONG'              | 'toQueue' must be
 			'action': 'move', 'toQueue': 'a', 'priority': 1  | 'priority' is not supported
 			""")
+	@Tag(Kind.EXHAUSTIVE)
 	void badInputIsNamedAndChangesNothing(String members, String message) throws Exception {
 		UUID id = enqueue("mail", "untouched");
 		long actions = countActions();

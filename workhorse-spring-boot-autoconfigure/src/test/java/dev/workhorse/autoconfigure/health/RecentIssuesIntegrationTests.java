@@ -11,9 +11,11 @@ import dev.workhorse.internal.operations.attention.IssueWatch;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.DatabaseClock;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link RecentIssues}.
  */
+@Tag(Kind.EXHAUSTIVE)
 class RecentIssuesIntegrationTests {
 
 	private static final Audit ADA = new Audit("ada", "maintenance");

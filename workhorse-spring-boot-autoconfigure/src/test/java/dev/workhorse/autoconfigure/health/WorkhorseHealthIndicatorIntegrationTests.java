@@ -103,6 +103,7 @@ class WorkhorseHealthIndicatorIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void overdueRecurringJobIsCalledLateAlsoIfItsLastRunDidNotSucceed() {
 		try (TestDatabase database = TestJobStore.migratedDatabase()) {
 			Workhorse workhorse = workhorse(database.dataSource(), false);

@@ -2,6 +2,7 @@ package dev.workhorse.autoconfigure.metrics;
 
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import io.micrometer.core.instrument.LongTaskTimer;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -10,6 +11,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
@@ -60,6 +62,7 @@ class ActiveTimersIntegrationTests {
 
 	@Test
 	@SuppressWarnings("deprecation")
+	@Tag(Kind.EXHAUSTIVE)
 	void timerOfTheMeterHandlerIsNotCountedTwice() {
 		this.withoutMeterHandler
 			.withBean(DefaultMeterObservationHandler.class, () -> new DefaultMeterObservationHandler(this.meters))
@@ -67,6 +70,7 @@ class ActiveTimersIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void timersNeedAMeterHandler() {
 		this.withoutMeterHandler.run((context) -> assertNoTimer(context, "workhorse.attempt"));
 	}

@@ -11,12 +11,14 @@ import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.DatabaseClock;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -24,6 +26,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 /**
  * Checks that sharing looks does not make the gauges older than their interval.
  */
+@Tag(Kind.EXHAUSTIVE)
 class GaugeAgeIntegrationTests {
 
 	private static final Audit ADA = new Audit("ada", "maintenance");

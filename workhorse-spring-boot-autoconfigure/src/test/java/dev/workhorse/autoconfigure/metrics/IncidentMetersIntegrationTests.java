@@ -5,6 +5,8 @@ import java.time.Duration;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.QueuePart;
 import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,6 +29,7 @@ class IncidentMetersIntegrationTests extends AbstractIncidentTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void outageKeepsItsSeriesWhenRetriesBecomeDeadLetters() {
 		run(10, "hook", Behaviour.RETRY, in("hooks").maxAttempts(2));
 		retry(1);
@@ -46,6 +49,7 @@ class IncidentMetersIntegrationTests extends AbstractIncidentTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void drainingBacklogIsOnlyLate() {
 		run(1, "render", Behaviour.SUCCEED, in("pdf"));
 		run(1, "render", Behaviour.HANG, in("pdf"));
@@ -56,6 +60,7 @@ class IncidentMetersIntegrationTests extends AbstractIncidentTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void earlierSuccessesDoNotHideATypeThatMostlyFails() {
 		run(20, "send", Behaviour.SUCCEED, in("mail"));
 		pass(Duration.ofMinutes(5));
@@ -66,6 +71,7 @@ class IncidentMetersIntegrationTests extends AbstractIncidentTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void monthlyFailureOutlastsTheHistory() {
 		this.web.recurringJobs().put("invoices", "invoice", Behaviour.FAIL, Recurrence.cron("0 0 0 1 * *").zone("UTC"));
 		pass(Duration.ofMinutes(50));
@@ -88,6 +94,7 @@ class IncidentMetersIntegrationTests extends AbstractIncidentTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void badAddressStaysHarmlessOverAQuietWeekend() {
 		run(19, "send", Behaviour.SUCCEED, in("mail"));
 		run(1, "send", Behaviour.FAIL, in("mail"));
@@ -99,6 +106,7 @@ class IncidentMetersIntegrationTests extends AbstractIncidentTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void handlersPauseAQueueAgainAfterEachGap() {
 		for (int pause = 0; pause < 3; pause++) {
 			run(1, "hook", Behaviour.PAUSE_QUEUE, in("hooks"));
@@ -109,6 +117,7 @@ class IncidentMetersIntegrationTests extends AbstractIncidentTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void one503LeavesNothingBehind() {
 		run(1, "send", Behaviour.RETRY, in("mail"));
 		run(1, "hook", Behaviour.PAUSE_QUEUE, in("hooks"));
@@ -132,6 +141,7 @@ class IncidentMetersIntegrationTests extends AbstractIncidentTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void pauseOfAKeyHasAnAgeIfItHoldsJobsAndHasNoEnd() {
 		this.web.jobs().partPauses().pause(QueuePart.ofKey("mail", "idle"), ADA);
 		this.web.jobs()

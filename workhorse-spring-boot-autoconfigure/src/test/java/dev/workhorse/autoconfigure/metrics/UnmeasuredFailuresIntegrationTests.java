@@ -7,10 +7,12 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import dev.workhorse.autoconfigure.internal.AllIssues;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The other gauges do not depend on the query that measures failures.
  */
+@Tag(Kind.EXHAUSTIVE)
 class UnmeasuredFailuresIntegrationTests extends AbstractIncidentTests {
 
 	private final MeterRegistry registry = new SimpleMeterRegistry();

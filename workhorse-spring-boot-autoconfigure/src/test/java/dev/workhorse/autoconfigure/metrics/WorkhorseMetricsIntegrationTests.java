@@ -18,6 +18,7 @@ import dev.workhorse.observation.RequestOutcome;
 import dev.workhorse.observation.WorkhorseListener.EmitDecided;
 import dev.workhorse.observation.WorkhorseListener.EnqueueDecided;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import io.micrometer.core.instrument.Counter;
@@ -26,6 +27,7 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -157,6 +159,7 @@ class WorkhorseMetricsIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void typesAndEventsThatAreMadeUpShareOneSeries() {
 		SimpleMeterRegistry registry = new SimpleMeterRegistry();
 		WorkhorseMetrics metrics = new WorkhorseMetrics(registry);
@@ -181,6 +184,7 @@ class WorkhorseMetricsIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void handlersWhoseTimeIsOverAreCountedUntilTheyReturn() {
 		SimpleMeterRegistry registry = new SimpleMeterRegistry();
 		WorkhorseMetrics metrics = new WorkhorseMetrics(registry);
@@ -195,6 +199,7 @@ class WorkhorseMetricsIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void dependentsShareMetersBeyondTheTagLimit() {
 		SimpleMeterRegistry registry = new SimpleMeterRegistry();
 		WorkhorseMetrics metrics = new WorkhorseMetrics(registry);

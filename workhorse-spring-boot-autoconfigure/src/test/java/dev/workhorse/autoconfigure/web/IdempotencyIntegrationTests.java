@@ -14,9 +14,11 @@ import dev.workhorse.Idempotency;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,6 +125,7 @@ class IdempotencyIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "/shops/%s/orders", "/stalls/%s", "/kiosks/%s" })
+	@Tag(Kind.EXHAUSTIVE)
 	void sameKeyForAnotherResourceIsRefused(String path) {
 		application().run((context) -> {
 			String job = job(post(context, path.formatted("north"), this.key, "tea", null));
@@ -133,6 +136,7 @@ class IdempotencyIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void requestsOfEarlierReleasesHaveNoResourceAndMatchInBothOrders() {
 		application().run((context) -> {
 			String before = enqueue(context, "POST /shops/{shop}/orders", "before");
@@ -143,6 +147,7 @@ class IdempotencyIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void waitForAKeyEndsByDefaultEvenInATransaction() {
 		application().withPropertyValues("workhorse.enqueue.key-wait=").run((context) -> {
 			TransactionTemplate transaction = context.getBean(TransactionTemplate.class);
@@ -157,6 +162,7 @@ class IdempotencyIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void loserOfARaceUnderRepeatableReadIsToTryAgain() {
 		application().run((context) -> {
 			TransactionTemplate transaction = new TransactionTemplate(
@@ -173,6 +179,7 @@ class IdempotencyIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void catchAllHandlerGetsOnlyWhatIsNotAboutTheClientsKey() {
 		application().withUserConfiguration(CatchAll.class).run((context) -> {
 			job(post(context, "/orders", this.key, "tea", null));
@@ -250,6 +257,7 @@ class IdempotencyIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void conflictOfAKeyThatNoClientSentIsNoFaultOfTheClient() {
 		application().run((context) -> {
 			assertThat(post(context, "/imports", this.key, "tea", null)).hasStatusOk();
@@ -258,6 +266,7 @@ class IdempotencyIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void conflictOfTheApplicationsOwnKeyIsLeftToItsExceptionHandlers() {
 		application().run((context) -> {
 			job(post(context, "/orders", this.key, "tea", null));
@@ -268,6 +277,7 @@ class IdempotencyIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void timeThatTurnsARepeatIntoA422IsNamedOnce(CapturedOutput output) {
 		application().run((context) -> {
 			job(post(context, "/orders", this.key, "2030-01-01T12:00:00Z", null));

@@ -8,8 +8,10 @@ import javax.sql.DataSource;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -22,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * An application keeps its jobs in PostgreSQL, and other data in H2.
  */
+@Tag(Kind.EXHAUSTIVE)
 class BesideH2IntegrationTests {
 
 	@AutoClose

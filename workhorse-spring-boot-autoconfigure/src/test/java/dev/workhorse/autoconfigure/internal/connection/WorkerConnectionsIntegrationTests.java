@@ -22,11 +22,13 @@ import dev.workhorse.autoconfigure.internal.properties.WorkhorseProperties;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +86,7 @@ class WorkerConnectionsIntegrationTests {
 	// A timeout of its own would give up claims that a stalled server commits later.
 	@ParameterizedTest
 	@CsvSource({ "'', 0", "&socketTimeout=300, 300000" })
+	@Tag(Kind.EXHAUSTIVE)
 	void workerWaitsForTheServerAsLongAsTheApplication(String parameter, int timeout) throws Exception {
 		try (HikariDataSource application = database
 			.newDataSource((config) -> config.setJdbcUrl(database.jdbcUrl() + parameter));
@@ -114,6 +117,7 @@ class WorkerConnectionsIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void statementThatTheWorkerHasGivenUpDoesNotStayOnTheServer() throws Exception {
 		try (HikariDataSource application = database.newDataSource((config) -> config.setMinimumIdle(0));
 				WorkerConnections connections = WorkerConnections.of(application, worker(true, 2));
@@ -130,6 +134,7 @@ class WorkerConnectionsIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void workerNeedsNoRightToRunProceduralCode() {
 		new JdbcTemplate(database.dataSource()).execute("revoke usage on language plpgsql from public");
 		// a built-in role, because a new one would outlive the database
@@ -185,6 +190,7 @@ class WorkerConnectionsIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void workerConnectsWithTheCredentialsOfAPoolThatARefreshHasReplaced() {
 		JdbcTemplate admin = new JdbcTemplate(database.dataSource());
 		admin.execute("create role stale login superuser; create role refreshed login superuser");
@@ -305,6 +311,7 @@ class WorkerConnectionsIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void jobsRunOnceOnASharedPoolWithoutAutoCommit() {
 		TestJobStore.application(database)
 			.withPropertyValues("workhorse.worker.connections=0", "spring.datasource.hikari.auto-commit=false")
@@ -329,6 +336,7 @@ class WorkerConnectionsIntegrationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "5, true", "0, false" })
+	@Tag(Kind.EXHAUSTIVE)
 	void plansAreKeptFromTheFirstUseUnlessPreparingIsOff(int threshold, boolean kept) {
 		try (HikariDataSource application = database
 			.newDataSource((config) -> config.addDataSourceProperty("prepareThreshold", String.valueOf(threshold)));

@@ -14,10 +14,12 @@ import dev.workhorse.event.DurableEventListener;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.runtime.Timers;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -114,6 +116,7 @@ class DurableEventListenerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void listenersMatchAsThoseOfSpringDo() {
 		application(Matching.class).run((context) -> {
 			context.publishEvent(new Created<>("order", String.class));
@@ -132,6 +135,7 @@ class DurableEventListenerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void listenersMayBeBehindProxies() {
 		application(Proxied.class, Ledger.class, PostingLedger.class).run((context) -> {
 			assertThat(AopUtils.isCglibProxy(context.getBean(Ledger.class))).isTrue();
@@ -152,6 +156,7 @@ class DurableEventListenerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void listenerThatTakesTooLongIsInterruptedAndTriedAgain() {
 		application(Slow.class).run((context) -> {
 			context.publishEvent(new OrderPaid("A-1", 17));
@@ -179,6 +184,7 @@ class DurableEventListenerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void eventsWithSeveralListenersUseNoSubtransactions() {
 		publisher(Receipts.class, Stock.class, Shipping.class).run((context) -> {
 			transaction(context).executeWithoutResult((transaction) -> {
@@ -193,6 +199,7 @@ class DurableEventListenerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void exceptionOfAnotherListenerKeepsNoJobFromBeingStored() {
 		publisher(Receipts.class, Refusing.class).run((context) -> {
 			transaction(context).executeWithoutResult((transaction) -> assertThatIllegalStateException()
@@ -202,6 +209,7 @@ class DurableEventListenerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void eventsThatArePublishedOnOtherThreadsStayInTheTransaction() {
 		publisher(Receipts.class, Asynchronous.class).run((context) -> {
 			transaction(context).executeWithoutResult((transaction) -> {
@@ -224,6 +232,7 @@ class DurableEventListenerIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(classes = { SpringEvent.class, AnyEvent.class, NoEvent.class, AbstractEvent.class, Returning.class,
 			Twice.class, BadKey.class })
+	@Tag(Kind.EXHAUSTIVE)
 	void listenerThatCannotWorkEndsTheStart(Class<?> listener) {
 		application(listener).run((context) -> assertThat(context).getFailure()
 			.hasStackTraceContaining(listener.getAnnotation(Says.class).value()));

@@ -5,9 +5,11 @@ import java.util.List;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.event.DurableEventListener;
 import dev.workhorse.observation.WorkhorseListener;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.InitializingBean;
@@ -44,11 +46,13 @@ class EarlyEventsIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void beanMayListenForItsOwnEvent() {
 		assertThat(jobsOf(this.application.withBean(OwnListener.class))).containsExactly("own");
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void listenerOfAnUnknownClassFailsTheStartUntilItsClassIsDeclared() {
 		ApplicationContextRunner importing = this.application.withUserConfiguration(Importer.class);
 		importing.withUserConfiguration(ByInterface.class)
@@ -58,6 +62,7 @@ class EarlyEventsIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void beanThatWorkhorseNeedsMayPublishEarlyOnlyWhatNobodyListensFor() {
 		assertThat(jobsOf(this.application.withBean(EarlyObserver.class))).isEmpty();
 		this.application.withBean(EarlyObserver.class)

@@ -11,8 +11,10 @@ import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.event.DurableEventListener;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -47,6 +49,7 @@ class EventIdempotencyKeysIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void secondClassKeepsItsKeyAfterTheFirstKeyIsFree() {
 		this.publisher.run((context) -> {
 			context.publishEvent(new Placed(2, "a"));
@@ -69,6 +72,7 @@ class EventIdempotencyKeysIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void secondClassCanHoldItsKeyWhileItsJobIsUnfinished() {
 		this.publisher.run((context) -> {
 			List.of(new Placed(4, "a"), new Viewed(4), new Viewed(4)).forEach(context::publishEvent);

@@ -23,11 +23,13 @@ import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.internal.view.WorkerNode;
 import dev.workhorse.runtime.Timers;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.StatementCounter;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.DisposableBean;
@@ -98,6 +100,7 @@ class StoredListenersIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void nodeWithSomeOfTheBeansEnqueuesOnceForEachListenerAndKeepsItsOwnQueue() {
 		this.web.withBean(Audits.class).withPropertyValues("audits=old").run((web) -> {
 			startAndStop(this.worker.withBean(Audits.class).withPropertyValues("audits=new"));
@@ -110,6 +113,7 @@ class StoredListenersIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void supertypesAndTypeArgumentsMatchAsOnTheWorker() {
 		startAndStop(TestJobStore.application(database).withBean(Matching.class));
 		this.web.run((context) -> {
@@ -137,6 +141,7 @@ class StoredListenersIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void eventsCostNoStatementOfTheirOwn() {
 		startAndStop(this.worker);
 		Thread publisher = Thread.currentThread();
@@ -162,6 +167,7 @@ class StoredListenersIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void outageFailsOnlyEventsThatHaveOrMayHaveAListener() {
 		startAndStop(this.worker);
 		AtomicBoolean down = new AtomicBoolean(true);
@@ -196,6 +202,7 @@ class StoredListenersIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void lazyNodesShareEventsFromInitAndDestroyMethods() {
 		startAndStop(lazy(this.worker));
 		startAndStop(lazy(this.web).withBean("publisher", Publisher.class).withBean(Starter.class));
@@ -204,6 +211,7 @@ class StoredListenersIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void workerOfTheNextReleaseEndsTheListenerAndRunsItsLastJobs() {
 		startAndStop(this.worker);
 		this.web.run((web) -> {
@@ -227,6 +235,7 @@ class StoredListenersIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void renamedListenerDoesNotStartBesideTheOldOneUntilItFollowsACure() {
 		ApplicationContextRunner renamed = this.web.withBean(RenamedReceipts.class).withPropertyValues("id=renamed");
 		this.worker.run((old) -> {
@@ -244,6 +253,7 @@ class StoredListenersIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void listenerMayBeRenamedOnceTheOldWorkersHaveStopped() {
 		this.worker.run(StoredListenersIntegrationTests::awaitWorker);
 		startAndStop(this.web.withBean(RenamedReceipts.class).withPropertyValues("id=renamed"));
@@ -259,6 +269,7 @@ class StoredListenersIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void eventGoesToItsStoreEvenIfNoWorkerHasOpenedThatYet() {
 		try (TestDatabase globex = TestJobStore.migratedDatabase()) {
 			startAndStop(this.worker.withBean(TenantStores.class,

@@ -7,9 +7,11 @@ import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.runtime.CleanUps;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +61,7 @@ class GoLiveIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void nodeWithoutAWorkerLogsNothing(CapturedOutput output) {
 		this.application.withPropertyValues("workhorse.worker.enabled=false").run((context) -> {
 			NodeClock.advance(Duration.ofMinutes(1));
@@ -86,6 +89,7 @@ class GoLiveIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "metrcs", "login" })
+	@Tag(Kind.EXHAUSTIVE)
 	void unknownNameFailsTheStart(String name) {
 		this.application.withPropertyValues("workhorse.go-live.accept=primary," + name)
 			.run((context) -> assertThat(context).getFailure()

@@ -17,9 +17,11 @@ import dev.workhorse.handler.JobHandler;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.recurring.Recurring;
 import dev.workhorse.recurring.RecurringJobs;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -88,6 +90,7 @@ class AnnotatedBeansIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(
 			classes = { UndefinedFilter.class, UndefinedType.class, UndefinedId.class, UndefinedBesideLiteral.class })
+	@Tag(Kind.EXHAUSTIVE)
 	void undefinedPlaceholderFailsTheStartUntilItIsDefined(Class<?> handler) {
 		ApplicationContextRunner lenient = this.application.withUserConfiguration(handler);
 		for (ApplicationContextRunner runner : List.of(lenient,
@@ -99,6 +102,7 @@ class AnnotatedBeansIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void literalTextKeepsItsBraces() {
 		ApplicationContextRunner lenient = this.application.withUserConfiguration(Literal.class);
 		for (ApplicationContextRunner runner : List.of(lenient,
@@ -110,6 +114,7 @@ class AnnotatedBeansIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void placeholderInTheNameOfAJobTypeFailsTheStart() {
 		this.application.withUserConfiguration(NamedByItsPayload.class)
 			.withPropertyValues("name=welcome")
@@ -118,6 +123,7 @@ class AnnotatedBeansIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void durationNeedsAUnitUnlessItIsZero() {
 		ApplicationContextRunner runner = this.application.withUserConfiguration(Retained.class);
 		runner.withPropertyValues("kept=30")
@@ -126,6 +132,7 @@ class AnnotatedBeansIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void durableListenersHearEventsFromInitToDestroyMethods() {
 		Listeners listeners = new Listeners();
 		this.application.withBean(Listeners.class, () -> listeners)
@@ -151,6 +158,7 @@ class AnnotatedBeansIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void hiddenHandlerRunsOnceItsBeanIsEager() {
 		Supplier<Mailer> factory = LazyMailer::new;
 		this.application.withBean(Mailer.class, factory).run((context) -> {
@@ -160,6 +168,7 @@ class AnnotatedBeansIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void lazyBeanWithHiddenHandlersThatCannotBeCreatedFailsTheStart() {
 		this.application.withUserConfiguration(UncreatableBean.class)
 			.run((context) -> assertThat(context).getFailure()

@@ -12,8 +12,10 @@ import dev.workhorse.handler.JobFailureHandler;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.JobItem;
 import dev.workhorse.recurring.Recurring;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +63,7 @@ class AttributeSourceIntegrationTests {
 			type | other | typed
 			untyped | '' | untyped
 			""")
+	@Tag(Kind.EXHAUSTIVE)
 	void settingTheNamedPropertyLetsTheApplicationStart(String property, String bad, String good) {
 		assertNamesProperty("mail." + property, bad, good);
 	}
@@ -68,6 +71,7 @@ class AttributeSourceIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "typeQueue", "eventQueue", "listenerQueue", "recurringQueue", "listenerId", "name",
 			"store", "payloadFields", "untyped" })
+	@Tag(Kind.EXHAUSTIVE)
 	void nameThatIsTooLongNamesItsProperty(String property) {
 		assertNamesProperty("mail." + property, "n".repeat(257), "short");
 	}
@@ -99,6 +103,7 @@ class AttributeSourceIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void textOfSeveralPartsNamesEachPropertyAndTheAnnotation() {
 		this.application.withBean(Composed.class)
 			.withPropertyValues("all.max=1s")
@@ -108,6 +113,7 @@ class AttributeSourceIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void literalValueBlamesTheAnnotationAlthoughOtherAttributesHaveProperties() {
 		this.application.withBean(Literal.class)
 			.run((context) -> assertThat(context).getFailure()

@@ -17,9 +17,11 @@ import dev.workhorse.observation.WorkhorseInterceptor;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import jakarta.validation.Valid;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -81,6 +83,7 @@ class BatchHandlerMethodIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void validInsideTheItemsOfAValidatedBeanIsRefusedWithACureThatWorks() {
 		ApplicationContextRunner validating = this.application.withBean(MethodValidationPostProcessor.class)
 			.withBean(Validator.class, BatchHandlerMethodIntegrationTests::validator);
@@ -107,6 +110,7 @@ class BatchHandlerMethodIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void interceptorNeedsNothingForBatchesWhereNoneRuns() {
 		this.application.withBean(OnlyAttempts.class).run((context) -> assertThat(context).hasNotFailed());
 		TestJobStore.application(database)
@@ -120,6 +124,7 @@ class BatchHandlerMethodIntegrationTests {
 	@ParameterizedTest
 	@CsvSource({ "noSize, sets no 'batch'", "noItems, takes no job items", "tooLarge, 2 to 1",
 			"tooSlow, 0 to 60 seconds", "batchLingerAlone, unless the handler takes a batch", "returns, no result" })
+	@Tag(Kind.EXHAUSTIVE)
 	void mistakeIsExplained(String name, String message) {
 		Method method = ReflectionUtils.findMethod(Mistakes.class, name, List.class);
 		assertThatRuntimeException().isThrownBy(() -> BatchHandlerMethod.define("type",

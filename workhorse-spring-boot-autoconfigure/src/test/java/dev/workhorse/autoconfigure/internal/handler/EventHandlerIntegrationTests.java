@@ -14,10 +14,12 @@ import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.operations.DeclaredSubscription;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -97,6 +99,7 @@ class EventHandlerIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(classes = { FilterWithoutEvent.class, FieldsWithoutEvent.class, QueueWithoutEvent.class,
 			MetadataWithoutEvent.class, BadFilter.class, EventTwice.class, MetadataTwice.class })
+	@Tag(Kind.EXHAUSTIVE)
 	void contradictionEndsTheStart(Class<?> configuration) {
 		application().withUserConfiguration(configuration)
 			.run((context) -> assertThat(context).getFailure()
@@ -104,6 +107,7 @@ class EventHandlerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void dedupeRetentionHasBounds() {
 		application().withPropertyValues("workhorse.events.dedupe-retention=12h")
 			.run((context) -> assertThat(context).getFailure()

@@ -23,11 +23,13 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.Occurrence;
 import dev.workhorse.recurring.Recurring;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.aop.support.AopUtils;
@@ -72,6 +74,7 @@ class FailureHandlerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void listenersAndSubscribersUseTheQueueOfTheirPayloadAndHaveFailureHandlers() {
 		this.application.withUserConfiguration(Listeners.class).run((context) -> {
 			context.publishEvent(new Charge(2));
@@ -96,6 +99,7 @@ class FailureHandlerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void faultyDeclarationsFailTheStart() {
 		assertFails(Twins.class, "Two failure handlers for job type 'charge'", "@JobFailureHandler method",
 				"Twins.one(", "Twins.two(");

@@ -9,10 +9,12 @@ import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
 import dev.workhorse.event.DurableEventListener;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.recurring.Recurring;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import io.r2dbc.spi.ConnectionFactory;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
@@ -60,12 +62,14 @@ class IdleHandlersIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void lateDataSourceIsRefusedUntilItIsOrderedBeforeWorkhorse() {
 		assertRefused(this.withSchedule.withConfiguration(AutoConfigurations.of(LateDataSource.class)), "[reports]");
 		this.withSchedule.withConfiguration(AutoConfigurations.of(OrderedDataSource.class)).run(this::awaitReport);
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void lazyListenerAndWronglyDeclaredScheduleAreNamed() {
 		assertRefused(
 				this.withR2dbc.withBean("welcome", Welcome.class)
@@ -85,6 +89,7 @@ class IdleHandlersIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void onlyAWordForFalseTurnsWorkhorseOff() {
 		assertStarts(this.withSchedule.withPropertyValues("workhorse.enabled=off"));
 		this.withSchedule.withPropertyValues("workhorse.enabled=yes")

@@ -29,10 +29,12 @@ import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.recurring.Recurring;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -182,6 +184,7 @@ class JobHandlerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void handlerIsFoundBehindAHandMadeProxy() {
 		application().withUserConfiguration(HandMadeProxy.class)
 			.run((context) -> assertThat(run(context, "by-interface", null).result()).isEqualTo("false"));
@@ -198,6 +201,7 @@ class JobHandlerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void handlersRunWhereEveryBeanIsLazy() {
 		application()
 			.withInitializer(
@@ -207,6 +211,7 @@ class JobHandlerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void scopedHandlerIsFoundOnceAndCreatedForEachAttempt() {
 		application().withUserConfiguration(PrototypeHandler.class).run((context) -> {
 			int before = PrototypeBean.created.get();
@@ -223,6 +228,7 @@ class JobHandlerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void unusableSignaturesFailTheStartWithAdvice() {
 		assertFails(TwoPayloads.class, "TwoPayloads.handle(String, String)", "more than one payload");
 		assertFails(TwoContexts.class, "takes the JobContext twice");
@@ -232,6 +238,7 @@ class JobHandlerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void handlersThatSpringRunsOnAnotherThreadFailTheStart() {
 		assertFails(AsyncMethod.class, "AsyncMethod.handle() of bean", "is @Async", "before its work is",
 				"remove the annotation");
@@ -244,6 +251,7 @@ class JobHandlerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void attributesOutOfBoundsFailTheStart() {
 		assertFails(TooManyAttempts.class, "'maxAttempts' must be 1 to 100", "TooManyAttempts.handle()");
 		assertFails(BadPolicy.class, "'retryPolicy' must be 'polynomial', 'fixed:<delay>'");
@@ -258,6 +266,7 @@ class JobHandlerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void methodThatAProxyHidesFailsTheStart() {
 		application().withPropertyValues("spring.aop.proxy-target-class=false")
 			.withUserConfiguration(Transactions.class)

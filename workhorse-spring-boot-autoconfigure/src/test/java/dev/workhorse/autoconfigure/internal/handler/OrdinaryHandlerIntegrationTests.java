@@ -21,9 +21,11 @@ import dev.workhorse.handler.SuspendExecution;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -95,6 +97,7 @@ class OrdinaryHandlerIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "template", "template.transactional", "template.event", "template.inner", "replaces",
 			"aborted.wait" })
+	@Tag(Kind.EXHAUSTIVE)
 	void waitThatRollsBackItsStepsFailsBeforeTheyAreRepeated(String type) {
 		JobDetails job = run(type);
 		assertThat(job).returns(JobState.FAILED, JobDetails::state).returns(1, JobDetails::attempt);
@@ -110,6 +113,7 @@ class OrdinaryHandlerIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "commit", "commit.retryable" })
+	@Tag(Kind.EXHAUSTIVE)
 	void failedCommitAtAWaitIsAnOrdinaryFailure(String type) {
 		JobDetails job = run(type);
 		assertThat(job).returns(JobState.SUCCEEDED, JobDetails::state).returns(2, JobDetails::attempt);
@@ -126,6 +130,7 @@ class OrdinaryHandlerIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "aborted", "aborted.batch" })
+	@Tag(Kind.EXHAUSTIVE)
 	void commitThatPostgresTurnsIntoARollbackIsNoSuccess(String type) {
 		JobDetails job = run(type);
 		assertThat(job).returns(JobState.FAILED, JobDetails::state).returns(1, JobDetails::attempt);
@@ -158,12 +163,14 @@ class OrdinaryHandlerIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "litter", "litter.batch" })
+	@Tag(Kind.EXHAUSTIVE)
 	void nextJobStartsClean(String type) {
 		assertThat(run(type).state()).isEqualTo(JobState.SUCCEEDED);
 		assertThat(run("look").result()).isEqualTo("[null, null, null, null]");
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void transactionThatAHandlerLeavesOpenDoesNotSwallowTheNextJob() {
 		assertThat(run("open").errors().get(0).message()).contains("left a transaction open");
 		assertThat(run("plain").state()).isEqualTo(JobState.SUCCEEDED);
@@ -172,6 +179,7 @@ class OrdinaryHandlerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void transactionalHandlerThatLeavesItsTransactionEndsTheStart() {
 		TestJobStore.application(database)
 			.withBean(Apart.class)

@@ -15,10 +15,12 @@ import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.Recurring;
 import dev.workhorse.recurring.RecurringJob;
 import dev.workhorse.recurring.RecurringJobs;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +58,7 @@ class RecurringHandlerIntegrationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "'', , Z", "'', Europe/Berlin, +01:00", "Asia/Tokyo, Europe/Berlin, +09:00" })
+	@Tag(Kind.EXHAUSTIVE)
 	void localTimesAreReadInTheZoneOfTheSchedule(String zone, String defaultZone, String offset) {
 		application().withUserConfiguration(Sale.class)
 			.withPropertyValues("sale.zone=" + zone)
@@ -94,6 +97,7 @@ class RecurringHandlerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void startAndEndAreDeclaredAndMayHavePassed(CapturedOutput output) {
 		application().withUserConfiguration(Campaign.class).run((context) -> {
 			RecurringJobs recurringJobs = context.getBean(RecurringJobs.class);
@@ -116,6 +120,7 @@ class RecurringHandlerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void scheduleThatSkipsMonthsIsWarnedOfAtStartAndOncePerExpressionAtRunTime(CapturedOutput output) {
 		application().withUserConfiguration(BothDays.class).run((context) -> {
 			assertThat(output).containsOnlyOnce("skips months")
@@ -133,6 +138,7 @@ class RecurringHandlerIntegrationTests {
 	@ValueSource(classes = { BadCron.class, Never.class, BadZone.class, BadInterval.class, Neither.class, Both.class,
 			DelayWithCron.class, DelayWithOverlap.class, EndBeforeStart.class, UnreadableStart.class, WithPayload.class,
 			Twice.class, InTwoHandlers.class })
+	@Tag(Kind.EXHAUSTIVE)
 	void badInputEndsTheStart(Class<?> configuration) {
 		application().withUserConfiguration(configuration)
 			.run((context) -> assertThat(context).getFailure()

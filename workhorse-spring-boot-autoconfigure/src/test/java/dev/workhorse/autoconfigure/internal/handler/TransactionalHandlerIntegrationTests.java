@@ -16,10 +16,12 @@ import dev.workhorse.handler.JobHandler;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.StatementCounter;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -77,6 +79,7 @@ class TransactionalHandlerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void managersOfSomethingElseEndTheStart() {
 		bare().withUserConfiguration(OtherManager.class, Effects.class)
 			.run((context) -> assertThat(context).getFailure()
@@ -86,6 +89,7 @@ class TransactionalHandlerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void severalOfTheJobStoreEndTheStart() {
 		bare().withUserConfiguration(OwnManager.class, SecondManager.class, Effects.class)
 			.run((context) -> assertThat(context).getFailure()
@@ -102,12 +106,14 @@ class TransactionalHandlerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void withoutTransactionalHandlersNothingIsLookedFor() {
 		bare().withUserConfiguration(OwnManager.class, SecondManager.class)
 			.run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void defaultTimeoutLimitsTheJobsTransactionButNotOneWithItsOwnTimeout() {
 		TestJobStore.application(database)
 			.withConfiguration(AutoConfigurations.of(TransactionManagerCustomizationAutoConfiguration.class))
@@ -124,6 +130,7 @@ class TransactionalHandlerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void commitOfAnAnnotatedHandlerCostsNoStatement() {
 		List<String> statements = new CopyOnWriteArrayList<>();
 		Thread test = Thread.currentThread();
@@ -147,6 +154,7 @@ class TransactionalHandlerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void isolationIsRefusedUntilTheHandlerBeginsItsOwnTransaction() {
 		ApplicationContextRunner application = bare().withUserConfiguration(OwnManager.class, OtherManager.class,
 				Annotations.class);
@@ -160,6 +168,7 @@ class TransactionalHandlerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void isolationOfAnotherDataSourceIsAccepted() {
 		DataSource reports = new DriverManagerDataSource(database.jdbcUrl());
 		bare().withUserConfiguration(OwnManager.class, Annotations.class)

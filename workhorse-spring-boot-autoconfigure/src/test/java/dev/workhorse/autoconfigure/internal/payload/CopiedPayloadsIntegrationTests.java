@@ -21,8 +21,10 @@ import dev.workhorse.autoconfigure.internal.payload.SamplePayloads.Parcel;
 import dev.workhorse.autoconfigure.internal.payload.SamplePayloads.Sample;
 import dev.workhorse.internal.operations.start.StartResult;
 import dev.workhorse.payload.PayloadCodec;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestSeed;
 import dev.workhorse.testsupport.TestSize;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
@@ -70,6 +72,7 @@ class CopiedPayloadsIntegrationTests {
 
 	@ParameterizedTest
 	@FieldSource("dev.workhorse.autoconfigure.internal.payload.SamplePayloads#ALL")
+	@Tag(Kind.EXHAUSTIVE)
 	void payloadArrivesEqualUneditedAndWithOneMemberEdited(Sample sample) throws Exception {
 		long seed = TestSeed.or(this.jackson);
 		RandomValues draw = new RandomValues(new Random(seed));
@@ -128,6 +131,7 @@ class CopiedPayloadsIntegrationTests {
 					method   | {"kind": "voucher", "cents": 7}                   | voucher | invoice      | that this class accepts
 					methods  | []                                                | []      | [{"kind": "card"}] | 'payload[0]' must be
 					""")
+	@Tag(Kind.EXHAUSTIVE)
 	void mistakeIsRefused(String type, String stored, String before, String after, String message) {
 		UUID original = node.enqueueJson(type, stored);
 		assertThatRuntimeException().isThrownBy(() -> node.copy(type, original, stored.replace(before, after)))
@@ -135,6 +139,7 @@ class CopiedPayloadsIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void editAtTheEndOfALongListOfComputedMembersIsChecked() {
 		String card = "{\"kind\": \"card\", \"number\": 1, \"masked\": \"…1\", \"checked\": null}";
 		String list = "[" + String.join(",", Collections.nCopies(500, card)) + ", %s]";
@@ -146,6 +151,7 @@ class CopiedPayloadsIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void deeplyNestedPayloadIsCopied() {
 		String nested = "{\"a\": ".repeat(990) + "1" + "}".repeat(990);
 		String edited = nested.replace('1', '2');
@@ -167,6 +173,7 @@ class CopiedPayloadsIntegrationTests {
 					login  | {"user": "ada", "token": null} | {"user": "ada", "token": "DE89"} | {"user": "ada"}
 					sealed | {"user": "ada", "iban": "78"}  | {"user": "ada", "iban": "DE89"}  | {"user": "ada", "iban": "44453839", "pin": null}
 					""")
+	@Tag(Kind.EXHAUSTIVE)
 	void copyThatLosesNothingOfItsOriginalIsStoredAsItsClassWritesIt(String type, String stored, String sent,
 			String expected) throws Exception {
 		UUID copy = node.copy(type, node.enqueueJson(type, stored), sent);
@@ -178,6 +185,7 @@ class CopiedPayloadsIntegrationTests {
 			sealed | {"iban": "78", "pin": "79"} | {"iban": "DE89", "pin": "79"}
 			login  | {"user": 7}                 | {"user": 7, "token": "DE89"}
 			""")
+	@Tag(Kind.EXHAUSTIVE)
 	void editThatWouldHaveToBypassItsClassIsRefused(String type, String stored, String sent) {
 		UUID original = node.enqueueJson(type, stored);
 		assertThatRuntimeException().isThrownBy(() -> node.copy(type, original, sent))
@@ -193,6 +201,7 @@ class CopiedPayloadsIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void jobIsCopiedAlthoughAnApplicationCouldNotEnqueueItsClass() {
 		UUID original = node.enqueueJson("columns", "{\"widths\": {\"a\": 1}}");
 		assertSamePayload(node.copy("columns", original, node.stored(original)), original);
@@ -207,6 +216,7 @@ class CopiedPayloadsIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void copyWithAWriteOnlyMemberHasTheKeyOfItsClass() {
 		UUID original = node.enqueue("keyed", Map.of("user", "ada", "token", "t"));
 		UUID copy = node.copy("keyed", original, node.stored(original));

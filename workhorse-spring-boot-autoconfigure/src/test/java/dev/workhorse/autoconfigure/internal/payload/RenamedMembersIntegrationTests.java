@@ -18,9 +18,11 @@ import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.payload.PayloadException;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import dev.workhorse.workflow.Workflows;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +67,7 @@ class RenamedMembersIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void waitingPaymentFailsUntilItsOldMemberIsIgnored() {
 		UUID job = failedPayment();
 		application().withBean(IgnoringPayments.class, () -> new IgnoringPayments(this.booked))
@@ -83,6 +86,7 @@ class RenamedMembersIntegrationTests {
 
 	@ParameterizedTest
 	@EnumSource
+	@Tag(Kind.EXHAUSTIVE)
 	void storedValueFailsItsJobUntilItsOldNameIsAnAlias(Source source) {
 		Flow flow = new Flow(this.booked);
 		application().withBean(Flow.class, () -> flow).run((context) -> {
@@ -100,6 +104,7 @@ class RenamedMembersIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void resultIsRefusedUntilItsOldNameIsAnAlias() {
 		application().withBean(Flow.class, () -> new Flow(this.booked)).run((context) -> {
 			UUID job = context.getBean(Queue.class).enqueue("quote", 7);

@@ -10,9 +10,11 @@ import java.util.stream.StreamSupport;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,6 +64,7 @@ class DurationPropertiesIntegrationTests {
 
 	@ParameterizedTest
 	@MethodSource("durationProperties")
+	@Tag(Kind.EXHAUSTIVE)
 	void numberWithoutAUnitFailsTheStart(ConfigurationPropertyName name) {
 		this.application.withBean(SimpleMeterRegistry.class)
 			.withPropertyValues("days=30", name + "=${days}")
@@ -79,6 +82,7 @@ class DurationPropertiesIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void numberInYamlNeedsAUnitUnlessItIsZeroOrOverridden() {
 		ApplicationContextRunner yaml = this.application.withInitializer((context) -> context.getEnvironment()
 			.getPropertySources()
@@ -129,6 +133,7 @@ class DurationPropertiesIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "1.5h", "2w", "90 minutes", "1h30", "30m1h", "999999999999999999d",
 			"999999999999999999d1h", "${missing}" })
+	@Tag(Kind.EXHAUSTIVE)
 	void otherTextIsRefusedWithSpellingsThatWork(String text) {
 		this.application.withPropertyValues("workhorse.worker.execution-timeout=" + text)
 			.run((context) -> assertThat(context).getFailure()
@@ -137,6 +142,7 @@ class DurationPropertiesIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void boundsApplyToSeveralUnitsToo() {
 		this.application.withPropertyValues("workhorse.worker.execution-timeout=365d1s")
 			.run((context) -> assertThat(context).getFailure()
@@ -149,6 +155,7 @@ class DurationPropertiesIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void otherPropertiesAreLeftToSpringBoot() {
 		this.application.withUserConfiguration(Shop.class)
 			.withPropertyValues("shop.timeout=1h30m")
@@ -160,6 +167,7 @@ class DurationPropertiesIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void applicationsBindHandlerSuppliesItsDefaults() {
 		ShopProperties defaults = new ShopProperties(Duration.ofMinutes(7));
 		ConfigurationPropertiesBindHandlerAdvisor advisor = (parent) -> new AbstractBindHandler(parent) {

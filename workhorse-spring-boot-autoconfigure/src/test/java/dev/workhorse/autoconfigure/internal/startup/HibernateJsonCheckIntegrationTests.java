@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import jakarta.persistence.AttributeConverter;
 import jakarta.persistence.Convert;
@@ -14,6 +15,7 @@ import jakarta.persistence.Id;
 import org.hibernate.annotations.JdbcTypeCode;
 import org.hibernate.type.SqlTypes;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,6 +49,7 @@ class HibernateJsonCheckIntegrationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "jackson3, postal_code", "jackson, postalCode" })
+	@Tag(Kind.EXHAUSTIVE)
 	void recommendedSettingChoosesTheFormat(String mapper, String member) {
 		assertThat(store(Map.of("hibernate.type.json_format_mapper", mapper))).contains(member);
 	}

@@ -12,6 +12,7 @@ import dev.workhorse.autoconfigure.internal.ParallelStoreQuery.Answer;
 import dev.workhorse.runtime.JobStore;
 import dev.workhorse.runtime.JobStores;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.StatementCounter;
 import dev.workhorse.testsupport.TenantScope;
@@ -19,12 +20,14 @@ import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Kind.EXHAUSTIVE)
 class StoreReportIntegrationTests {
 
 	@AutoClose
