@@ -27,8 +27,10 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.QueueLimits;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +44,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests for durations that code computes, which have nanoseconds and may be over.
  */
+@Tag(Kind.EXHAUSTIVE)
 class ComputedDurationsIntegrationTests {
 
 	private static final Duration COMPUTED = Duration.parse("PT1.499000001S");

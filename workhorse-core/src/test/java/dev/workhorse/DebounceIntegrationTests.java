@@ -263,6 +263,7 @@ class DebounceIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void replaceAndClaimRaceToOneOfTwoEnds() throws Exception {
 		for (int round = 0; round < TestSize.of(20, 100); round++) {
 			String hot = this.key + "-claim-" + round;
@@ -288,6 +289,7 @@ class DebounceIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void replaceAndCancelRaceToAReplacedJobThatIsCancelledOrToANewOne() throws Exception {
 		for (int round = 0; round < TestSize.of(20, 100); round++) {
 			String hot = this.key + "-cancel-" + round;
@@ -308,6 +310,7 @@ class DebounceIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void replaceAndPurgeRaceToAReplacedJobThatIsGoneOrToANewOne() throws Exception {
 		for (int round = 0; round < TestSize.of(20, 100); round++) {
 			String hot = this.key + "-purge-" + round;

@@ -71,6 +71,7 @@ class EnqueueAllIntegrationTests {
 	}
 
 	@ParameterizedTest
+	@Tag(Kind.COST)
 	@ValueSource(ints = { 1, 10, 1_000 })
 	void numberOfStatementsDoesNotGrowWithTheBatch(int size) {
 		StatementCounter counter = database.countStatements();

@@ -1,7 +1,9 @@
 package dev.workhorse;
 
+import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -12,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests for {@link Invariants}: each rule is seen to fail on a bad sample.
  */
+@Tag(Kind.EXHAUSTIVE)
 class InvariantsIntegrationTests {
 
 	private final CoreDatabase database = CoreDatabase.create();

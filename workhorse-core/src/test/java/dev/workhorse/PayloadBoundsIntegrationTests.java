@@ -13,8 +13,10 @@ import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.internal.PayloadTooDeepException;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.StatementCounter;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,6 +149,7 @@ class PayloadBoundsIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void tooDeepTextOfAnotherCodecIsRefusedWithTheBound() {
 		PayloadCodec deep = mock();
 		given(deep.write(any())).willReturn("[".repeat(1_001) + "]".repeat(1_001));

@@ -35,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Invokes of one key against each other and against the worker.
  */
+@Tag(Kind.EXHAUSTIVE)
 class ReinvokeRaceIntegrationTests {
 
 	@RegisterExtension

@@ -23,6 +23,8 @@ import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.CancelOutcome;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Requests that meet the end of an attempt: their statement began while the job was
  * running, and is decided by what has become of it.
  */
+@Tag(Kind.EXHAUSTIVE)
 class StaleSnapshotIntegrationTests {
 
 	@RegisterExtension

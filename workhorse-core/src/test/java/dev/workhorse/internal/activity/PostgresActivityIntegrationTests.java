@@ -19,6 +19,8 @@ import dev.workhorse.observation.RequestOutcome;
 import dev.workhorse.observation.WorkhorseListener.AttemptEnded;
 import dev.workhorse.observation.WorkhorseListener.AttemptStarted;
 import dev.workhorse.observation.WorkhorseListener.EnqueueDecided;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -35,6 +37,7 @@ class PostgresActivityIntegrationTests {
 	private static final CoreDatabase database = CoreDatabase.frozenAt(Instant.parse("2026-12-17T12:00:01Z"));
 
 	@Test
+	@Tag(Kind.COST)
 	void countersBeyondTheCapShareOneQueueWithoutLosingCounts() {
 		PostgresActivity activity = activity();
 		for (int queue = 0; queue < 20_005; queue++) {

@@ -9,6 +9,8 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A wait is refused only if its child can never start, because of a key in an ordered
  * queue.
  */
+@Tag(Kind.EXHAUSTIVE)
 class BlockedChildrenIntegrationTests extends AbstractStoreTests {
 
 	@RegisterExtension

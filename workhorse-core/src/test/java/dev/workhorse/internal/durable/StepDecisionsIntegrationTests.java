@@ -10,6 +10,8 @@ import dev.workhorse.handler.WaitTimeoutException;
 import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +24,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
  * Each step is decided once, by the database's clock, and only by an attempt with its
  * lease.
  */
+@Tag(Kind.EXHAUSTIVE)
 class StepDecisionsIntegrationTests extends AbstractStoreTests {
 
 	@RegisterExtension

@@ -15,8 +15,10 @@ import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.operations.AbstractRecoveryTests;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.StatementCounter;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -144,6 +146,7 @@ class KeptEventsIntegrationTests extends AbstractRecoveryTests {
 	}
 
 	@Test
+	@Tag(Kind.COST)
 	void eachCleanUpReadsOnePageOfJobsAndOfKeptEventsOnAnyNode() {
 		awaitOnce();
 		UUID job = this.node.queue().enqueue("order", "7", EnqueueOptions.defaults().delay(DAY.multipliedBy(9)));

@@ -33,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * One node at a time dispatches the events that have a concurrency key.
  */
+@Tag(Kind.EXHAUSTIVE)
 class KeyedDispatchIntegrationTests {
 
 	@RegisterExtension

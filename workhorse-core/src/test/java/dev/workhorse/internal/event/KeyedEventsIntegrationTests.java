@@ -23,8 +23,10 @@ import dev.workhorse.operations.JobSearch;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -101,6 +103,7 @@ class KeyedEventsIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void severalNodesKeepTheOrderOfABacklog() {
 		IntStream.range(0, 3).forEach((i) -> this.nodes.start(this::subscribe));
 		database.transaction()

@@ -7,7 +7,9 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.internal.worker.Logs;
+import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Checks when the log says that a rollback repeats a step.
  */
+@Tag(Kind.EXHAUSTIVE)
 class RolledBackStepsIntegrationTests extends AbstractFailureTests {
 
 	@RegisterExtension

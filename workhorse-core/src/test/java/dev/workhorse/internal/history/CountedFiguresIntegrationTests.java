@@ -14,7 +14,9 @@ import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.operations.JobHistory.Figures;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -25,6 +27,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 /**
  * How the history counts each way in which a request or an attempt ends.
  */
+@Tag(Kind.EXHAUSTIVE)
 class CountedFiguresIntegrationTests extends AbstractStoreTests {
 
 	@RegisterExtension

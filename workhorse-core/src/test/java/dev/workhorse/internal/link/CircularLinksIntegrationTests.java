@@ -22,8 +22,10 @@ import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +44,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * A link follows a dead letter to the next equal job of its key. That job must never wait
  * for the dead letter's dependents while they wait for it.
  */
+@Tag(Kind.EXHAUSTIVE)
 class CircularLinksIntegrationTests {
 
 	private static final Audit ADA = new Audit("ada", "mended");

@@ -18,6 +18,8 @@ import dev.workhorse.EnqueueResult;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -129,6 +131,7 @@ class GroupsIntegrationTests extends AbstractLinkTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void invalidGroupsNameTheField() {
 		EnqueueOptions debounced = EnqueueOptions.debounce(Debounce.reset("k", Duration.ofMinutes(1)));
 		Map<String, Runnable> calls = Map.of("'members[1].options'",

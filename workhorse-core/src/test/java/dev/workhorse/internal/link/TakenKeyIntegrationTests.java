@@ -7,6 +7,8 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.internal.operations.AbstractRecoveryTests;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.NotADeadLetterException;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * The next job of a {@code whileUnfinished} key stands in for a failed one only if it
  * does the same work.
  */
+@Tag(Kind.EXHAUSTIVE)
 class TakenKeyIntegrationTests extends AbstractRecoveryTests {
 
 	@RegisterExtension

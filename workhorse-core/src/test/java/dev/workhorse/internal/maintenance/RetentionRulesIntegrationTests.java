@@ -15,7 +15,9 @@ import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.workflow.SignalOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -24,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests what maintenance keeps although its time is over, and when it removes it.
  */
+@Tag(Kind.EXHAUSTIVE)
 class RetentionRulesIntegrationTests extends AbstractStoreTests {
 
 	private static final Duration MONTH = Duration.ofDays(30);

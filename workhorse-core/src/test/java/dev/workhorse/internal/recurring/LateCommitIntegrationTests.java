@@ -7,7 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.testsupport.DatabaseClock;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -18,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * node has begun to look for due schedules. To allow that, the first call of this
  * database's clock waits for an advisory lock.
  */
+@Tag(Kind.EXHAUSTIVE)
 class LateCommitIntegrationTests {
 
 	private static final String HOLD_FIRST_CALL = """

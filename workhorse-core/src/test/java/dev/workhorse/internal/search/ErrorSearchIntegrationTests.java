@@ -16,6 +16,8 @@ import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.SearchHit;
 import dev.workhorse.operations.SearchStep;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,6 +107,7 @@ class ErrorSearchIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
+	@Tag(Kind.COST)
 	void stepEndsAtItsBudgetAndTheNextOneGoesOn() {
 		UUID older = run("quota", NOW);
 		database.clock().advance(HOUR);

@@ -16,6 +16,8 @@ import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.SearchHit;
 import dev.workhorse.operations.SearchStep;
 import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -35,6 +37,7 @@ class OldestFirstIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void pagesAreThoseOfNewestFirstInReverse() {
 		List<UUID> accepted = new ArrayList<>();
 		for (int i = 0; i < 3; i++) {

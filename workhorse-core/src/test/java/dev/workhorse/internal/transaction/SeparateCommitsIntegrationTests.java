@@ -13,9 +13,11 @@ import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.StatementCounter;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +98,7 @@ class SeparateCommitsIntegrationTests {
 	}
 
 	@ParameterizedTest
+	@Tag(Kind.EXHAUSTIVE)
 	@ValueSource(strings = { "select from booking", "select from account for share", "select from account for update",
 			"select nextval('account_id_seq') from generate_series(1, 40)",
 			"set transaction isolation level serializable; select from account for share",
@@ -106,6 +109,7 @@ class SeparateCommitsIntegrationTests {
 	}
 
 	@ParameterizedTest
+	@Tag(Kind.EXHAUSTIVE)
 	@ValueSource(strings = { "update account set id = 0", "truncate account", "drop table account",
 			"with gone as (delete from account returning id) select from gone" })
 	void everyChangeOfATableIsRefused(String sql) {

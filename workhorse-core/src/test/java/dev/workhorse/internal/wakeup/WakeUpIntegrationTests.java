@@ -28,9 +28,11 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.StatementCounter;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -165,6 +167,7 @@ class WakeUpIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void nodeWhoseNotificationsGoElsewhereSaysThatItPolls() throws SQLException {
 		try (Connection other = database.database().newConnection(); Logs logs = new Logs()) {
 			Pooler pooler = new Pooler(database.dataSource(), other);

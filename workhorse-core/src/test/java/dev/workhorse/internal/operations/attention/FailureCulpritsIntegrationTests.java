@@ -14,6 +14,8 @@ import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests for {@link FailureCulprits}. The node "b" fails first, while it is alone.
  */
+@Tag(Kind.EXHAUSTIVE)
 class FailureCulpritsIntegrationTests extends AbstractFleetTests {
 
 	private final HandlerDefinition broken = handler("post", (value, job) -> {

@@ -14,6 +14,8 @@ import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobHold;
 import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -204,6 +206,7 @@ class HeldIssuesIntegrationTests extends AbstractFleetTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void manyJobsThatAreHeldForHoursAndTheirParentsHaveNoOtherIssue() {
 		start(EnqueueOptions.defaults());
 		enqueue("parent", 10);
@@ -234,6 +237,7 @@ class HeldIssuesIntegrationTests extends AbstractFleetTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void scheduleWhoseRunsAreAllHeldHasNoOtherIssue() {
 		this.deployed = (value, job) -> {
 			job.checkpoint(UUID.randomUUID().toString(), String.class, () -> value);

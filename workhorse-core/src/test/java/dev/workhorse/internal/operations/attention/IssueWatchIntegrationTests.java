@@ -12,8 +12,10 @@ import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.QueuePart;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.StatementCounter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -36,6 +38,7 @@ class IssueWatchIntegrationTests extends AbstractFleetTests {
 	private final IssueWatch second = Internals.of(this.counted).reports().issueWatch();
 
 	@Test
+	@Tag(Kind.COST)
 	void largeIncidentCostsAnotherNodeThreeStatementsAndStoresNoDataOfJobs() {
 		causeAnIncident();
 		letBothLookAndHalfAMinutePass();
@@ -96,6 +99,7 @@ class IssueWatchIntegrationTests extends AbstractFleetTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void factsAboutOtherIssuesAreNotShared() {
 		causeAnIncident();
 		look(this.first);

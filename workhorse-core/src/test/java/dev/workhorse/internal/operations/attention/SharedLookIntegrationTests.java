@@ -14,8 +14,10 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.runtime.Loops;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.StatementCounter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 /**
  * Tests for {@link SharedLook}. The database's clock stands still.
  */
+@Tag(Kind.EXHAUSTIVE)
 class SharedLookIntegrationTests extends AbstractFleetTests {
 
 	private static final Duration MAX_AGE = Duration.ofSeconds(30);

@@ -20,6 +20,8 @@ import dev.workhorse.operations.CancelOutcome;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Jobs that share a statement of a bulk action end as if each had its own. The clock
  * runs, unless a test freezes it.
  */
+@Tag(Kind.EXHAUSTIVE)
 class SharedStatementsIntegrationTests extends AbstractStoreTests {
 
 	@RegisterExtension

@@ -112,6 +112,7 @@ class BulkMovesIntegrationTests extends AbstractSteppedWorkersTests {
 	}
 
 	@ParameterizedTest
+	@Tag(Kind.EXHAUSTIVE)
 	@MethodSource("actionsAndCounts")
 	void actionOnAQueueSkipsTheJobsThatHaveLeftIt(BulkAction action, boolean inSteps) {
 		List<UUID> selected = add(7, LATER);
@@ -147,6 +148,7 @@ class BulkMovesIntegrationTests extends AbstractSteppedWorkersTests {
 	}
 
 	@ParameterizedTest
+	@Tag(Kind.EXHAUSTIVE)
 	@CsvSource({ "other, false", "other, true", "default, false", "default, true" })
 	void erasureOfAQueueReachesAChildThatIsInAnotherQueue(String firstQueue, boolean parentIsRemoved) {
 		handle("family", (payload, job) -> job.invokeChild("child", "listen", "personal",

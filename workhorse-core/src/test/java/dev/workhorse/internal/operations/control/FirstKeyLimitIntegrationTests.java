@@ -12,6 +12,8 @@ import dev.workhorse.internal.worker.dispatch.SteppedQueue;
 import dev.workhorse.operations.KeyLimit;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A node obeys a queue's first limit of a key, and its first such rate, before a hint or
  * a poll has told it of them.
  */
+@Tag(Kind.EXHAUSTIVE)
 class FirstKeyLimitIntegrationTests extends AbstractSteppedWorkersTests {
 
 	@RegisterExtension

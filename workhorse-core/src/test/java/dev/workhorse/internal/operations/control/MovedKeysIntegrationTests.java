@@ -22,6 +22,8 @@ import dev.workhorse.operations.MoveOutcome;
 import dev.workhorse.operations.SearchHit;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +76,7 @@ class MovedKeysIntegrationTests extends AbstractSteppedWorkersTests {
 
 	// Each mode has its own rules for a recovered job, and a move must change none.
 	@ParameterizedTest
+	@Tag(Kind.EXHAUSTIVE)
 	@MethodSource("modesAndRecoveries")
 	void repeatAfterARecoveryEndsAsItDoesWithoutAMove(Mode mode, Recovery recovery) {
 		List<Integer> unmoved = repeatAfter(recovery, mode, "default", List.of());

@@ -22,6 +22,8 @@ import dev.workhorse.operations.LiveKey;
 import dev.workhorse.operations.QueueLimits;
 import dev.workhorse.operations.QueuePause;
 import dev.workhorse.operations.TimelineEntry;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -31,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests what operator actions answer and store when they find little or nothing to
  * change.
  */
+@Tag(Kind.EXHAUSTIVE)
 class RepeatedControlIntegrationTests extends AbstractStoreTests {
 
 	@RegisterExtension

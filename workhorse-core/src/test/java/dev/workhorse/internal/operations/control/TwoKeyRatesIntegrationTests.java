@@ -14,6 +14,8 @@ import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.operations.JobHold;
 import dev.workhorse.operations.KeyLimit;
 import dev.workhorse.runtime.Loops;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +27,7 @@ import static org.assertj.core.api.Assertions.tuple;
 /**
  * The rate of a plan also applies under an override whose rate has another period.
  */
+@Tag(Kind.EXHAUSTIVE)
 class TwoKeyRatesIntegrationTests extends AbstractSteppedWorkersTests {
 
 	@RegisterExtension

@@ -9,7 +9,9 @@ import dev.workhorse.EnqueueRequest;
 import dev.workhorse.handler.ChildFailedException;
 import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.workflow.WorkflowSummary;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -18,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * A workflow is in progress only while one of its jobs waits for another.
  */
+@Tag(Kind.EXHAUSTIVE)
 class OpenWorkflowRulesIntegrationTests extends AbstractStoreTests {
 
 	@RegisterExtension

@@ -12,7 +12,9 @@ import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.QueueError;
 import dev.workhorse.operations.QueuePause;
+import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -21,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the last error of a paused queue, for each source of a pause.
  */
+@Tag(Kind.EXHAUSTIVE)
 class PauseErrorsIntegrationTests extends AbstractStoreTests {
 
 	@RegisterExtension

@@ -17,7 +17,9 @@ import dev.workhorse.operations.JobHold;
 import dev.workhorse.operations.QueueLimits;
 import dev.workhorse.operations.QueuePause;
 import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -27,6 +29,7 @@ import static org.assertj.core.api.Assertions.tuple;
 /**
  * A job is shown only with the holds that apply to it now.
  */
+@Tag(Kind.EXHAUSTIVE)
 class ShownBlockedReasonsIntegrationTests extends AbstractStoreTests {
 
 	@RegisterExtension

@@ -20,6 +20,8 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.JobSummary;
 import dev.workhorse.operations.SearchHit;
 import dev.workhorse.operations.TimelineEntry;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -29,6 +31,7 @@ import static org.assertj.core.api.Assertions.tuple;
 /**
  * Which jobs count as retrying or as dead letters, and under which error.
  */
+@Tag(Kind.EXHAUSTIVE)
 class ShownFailuresIntegrationTests extends AbstractStoreTests {
 
 	@RegisterExtension

@@ -25,6 +25,8 @@ import dev.workhorse.operations.JobStep;
 import dev.workhorse.operations.LiveKey;
 import dev.workhorse.operations.QueueCount;
 import dev.workhorse.operations.TimelineEntry;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -34,6 +36,7 @@ import static org.assertj.core.api.Assertions.tuple;
 /**
  * Tests what the details, the steps and the timeline of a job show.
  */
+@Tag(Kind.EXHAUSTIVE)
 class ShownHistoryIntegrationTests extends AbstractStoreTests {
 
 	@RegisterExtension

@@ -15,8 +15,10 @@ import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.TimelineEntry;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for copies of a job that has failed at a descendant. An order starts a shipment,
  * which starts a mail.
  */
+@Tag(Kind.EXHAUSTIVE)
 class CopiedFamiliesIntegrationTests {
 
 	@RegisterExtension

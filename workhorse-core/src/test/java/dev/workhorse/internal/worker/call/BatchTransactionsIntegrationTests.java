@@ -17,6 +17,8 @@ import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.internal.worker.AbstractPartsTests;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests what attempts keep when a transaction of their handler ends, above all in a
  * batch.
  */
+@Tag(Kind.EXHAUSTIVE)
 class BatchTransactionsIntegrationTests extends AbstractPartsTests {
 
 	@ParameterizedTest

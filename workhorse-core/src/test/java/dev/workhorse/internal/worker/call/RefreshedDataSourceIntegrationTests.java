@@ -13,9 +13,11 @@ import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * A scoped {@code DataSource} gets a new pool while a transactional handler runs, as one
  * with {@code @RefreshScope} does.
  */
+@Tag(Kind.EXHAUSTIVE)
 class RefreshedDataSourceIntegrationTests {
 
 	@RegisterExtension

@@ -12,9 +12,11 @@ import dev.workhorse.internal.worker.AbstractPartsTests;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import dev.workhorse.internal.worker.claim.QueueSettings.Limits;
 import dev.workhorse.internal.worker.scan.OldSnapshot;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestSeed;
 import dev.workhorse.testsupport.TestSize;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +41,7 @@ class ClaimFewJobsIntegrationTests extends AbstractPartsTests {
 	private static final String KEY_IS_FREE = "select workhorse.try_lock_key('q', 'a')";
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void takesTheSameJobsAsTheGeneralClaim() {
 		Random random = new Random(TestSeed.or(1));
 		node(NODE, at(30));

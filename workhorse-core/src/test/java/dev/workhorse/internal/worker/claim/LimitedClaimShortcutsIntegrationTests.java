@@ -12,8 +12,10 @@ import dev.workhorse.internal.worker.AbstractPartsTests;
 import dev.workhorse.internal.worker.claim.QueueSettings.Limits;
 import dev.workhorse.internal.worker.claim.QueueSettings.Rate;
 import dev.workhorse.internal.worker.scan.OldSnapshot;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.StatementCounter;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Which statements {@link LimitedClaimShortcuts} sends for a claim.
  */
+@Tag(Kind.EXHAUSTIVE)
 class LimitedClaimShortcutsIntegrationTests extends AbstractPartsTests {
 
 	private static final QueueSettings ONE_PER_KEY = QueueSettings.DEFAULTS.withKeyLimits(new Limits(1, null));

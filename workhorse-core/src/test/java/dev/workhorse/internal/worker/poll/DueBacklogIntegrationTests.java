@@ -30,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Many jobs of one queue come due together. Each poll makes 1,000 of them ready.
  */
+@Tag(Kind.COST)
 class DueBacklogIntegrationTests {
 
 	private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
