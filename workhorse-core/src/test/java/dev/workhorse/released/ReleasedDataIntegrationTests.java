@@ -35,7 +35,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Continues the work in the database of each release.
+ * Continues the work in the database of each release. That a node can apply the same
+ * upgrades with Liquibase is shown by {@code ReleasedSchemaIntegrationTests}.
  */
 @Tag(Kind.COMPATIBILITY)
 class ReleasedDataIntegrationTests {
@@ -204,10 +205,10 @@ class ReleasedDataIntegrationTests {
 	}
 
 	private void upgrade(ReleasedDump dump) throws Exception {
-		this.database = dump.restore();
+		this.database = dump.restoreUpgraded();
 		this.jdbc = new JdbcTemplate(this.database.dataSource());
-		this.storedJobs = ids("select id from workhorse.job");
-		this.liveJobs = ids("select job_id from workhorse.job_run");
+		this.storedJobs = ids("select id from stored_job");
+		this.liveJobs = ids("select id from stored_job where live");
 		WorkhorseBuilder builder = dump.builder(this.database.dataSource())
 			.pollInterval(Duration.ofMillis(50))
 			.lease(Duration.ofSeconds(3))

@@ -38,8 +38,7 @@ final class GeneratedSchema {
 	static GeneratedSchema of(SchemaSources sources) throws IOException, SQLException {
 		refuseEditsOfReleasedSql(sources);
 		GeneratedSchema generated = new GeneratedSchema(sources);
-		try (TestDatabase database = TestDatabase.create("empty", (dataSource) -> {
-		}); Connection connection = database.newConnection()) {
+		try (TestDatabase database = TrialSchema.database(sources); Connection connection = database.newConnection()) {
 			JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
 			if (sources.isReleased()) {
 				generated.refuseChanges(jdbc);
@@ -77,7 +76,7 @@ final class GeneratedSchema {
 	private void refuseChanges(JdbcTemplate jdbc) {
 		// New files come first, because a function may need a type that they create.
 		refuse("added", this.sources.addedAfterRelease().stream().map(this.sources::nameOf).toList());
-		refuse("changed", new TrialSchema(this.sources, jdbc, "workhorse", this.sources.version()).changedFunctions());
+		refuse("changed", new TrialSchema(this.sources, jdbc, "workhorse").changedFunctions());
 	}
 
 	private void refuse(String verb, List<String> changes) {
@@ -92,7 +91,7 @@ final class GeneratedSchema {
 		int version = this.sources.version();
 		Path directory = this.sources.upgrade(version);
 		Map<Path, String> scripts = new UnreleasedUpgrade(this.sources, jdbc).scripts();
-		TrialSchema upgraded = new TrialSchema(this.sources, jdbc, "workhorse", version - 1);
+		TrialSchema upgraded = new TrialSchema(this.sources, jdbc, "workhorse");
 		scripts.forEach(upgraded::apply);
 		List<String> different = upgraded.changedFunctions();
 		Assert.state(different.isEmpty(), () -> "A file in %s changes %s. Change functions only in db/functions."

@@ -9,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.ChildJvm;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.PausingPool;
 import dev.workhorse.testsupport.PausingPool.Notice;
@@ -147,10 +146,10 @@ class KilledUpgradeIntegrationTests {
 		CompletableFuture<Void> upgrade;
 		try (Connection holder = this.database.newConnection(); Statement statement = holder.createStatement()) {
 			statement.execute("select pg_advisory_lock(1)");
-			try (ChildJvm node = ChildJvm.of(MigratingJvm.class).args(this.database.jdbcUrl(), "" + NEXT).start()) {
-				Polling.await("the node reaching the trigger").until(() -> waitingFor("advisory") == 1);
-				node.kill9();
-			}
+			MigratingNode node = new MigratingNode(this.database, NEXT);
+			Polling.await("the node reaching the trigger").until(() -> waitingFor("advisory") == 1);
+			node.kill();
+			assertThat(waitingFor("advisory")).as("statements of the killed node that go on").isOne();
 			upgrade = CompletableFuture.runAsync(this::upgrade);
 			Polling.await("the next node waiting, too").until(() -> upgrade.isDone() || waitingFor("%") == 2);
 			statement.execute("select pg_advisory_unlock(1)");

@@ -19,7 +19,6 @@ import dev.workhorse.internal.key.KeySecretException;
 import dev.workhorse.released.ReleasedDump;
 import dev.workhorse.runtime.SchemaMode;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.ChildJvm;
 import dev.workhorse.testsupport.DatabaseClock;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
@@ -43,6 +42,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @Tag(Kind.SCHEMA)
 class ReleasedSchemaIntegrationTests {
 
+	private static List<String> schemaOfAFirstStart;
+
 	@AutoClose
 	private TestDatabase database;
 
@@ -54,10 +55,15 @@ class ReleasedSchemaIntegrationTests {
 		restore(dump);
 		DataSource pool = this.database
 			.newDataSource((config) -> config.setTransactionIsolation("TRANSACTION_REPEATABLE_READ"));
+		// Liquibase applies each later upgrade to the dump of the version before it.
+		int next = (dump.version() == 0 || dump.version() >= JobSchema.VERSION - 2) ? JobSchema.VERSION
+				: dump.version() + 1;
 		assertThat(Race.of(2).run(() -> {
-			dump.builder(pool).build().prepareSchema();
+			new SchemaMigrator(pool, "workhorse", next).migrate();
 			return true;
 		}).failures()).isEmpty();
+		this.jdbc.execute(SchemaScripts.upgradeInOneTransaction("workhorse", next, JobSchema.VERSION));
+		dump.builder(pool).build().prepareSchema();
 		assertUpgraded(dump);
 	}
 
@@ -95,15 +101,12 @@ class ReleasedSchemaIntegrationTests {
 		try (Connection blocker = this.database.newConnection(); Statement statement = blocker.createStatement()) {
 			// Holds up the last statement of the upgrade.
 			statement.execute("begin; alter function workhorse.schema_version() stable");
-			try (ChildJvm node = ChildJvm.of(MigratingJvm.class)
-				.args(this.database.jdbcUrl(), "" + JobSchema.VERSION)
-				.start()) {
-				Polling.await().until(() -> JobSchema.isTrue(this.jdbc, """
-						select count(*) > 0 from pg_stat_activity
-						where datname = current_database() and wait_event = 'transactionid'
-						"""));
-				node.kill9();
-			}
+			MigratingNode node = new MigratingNode(this.database, JobSchema.VERSION);
+			Polling.await().until(() -> JobSchema.isTrue(this.jdbc, """
+					select count(*) > 0 from pg_stat_activity
+					where datname = current_database() and wait_event = 'transactionid'
+					"""));
+			node.kill();
 		}
 		assertThat(JobSchema.version(this.jdbc, "workhorse", false)).isEqualTo(dump.version());
 		dump.builder(this.database.dataSource()).build().prepareSchema();
@@ -209,10 +212,12 @@ class ReleasedSchemaIntegrationTests {
 	}
 
 	private void assertUpgraded(ReleasedDump dump) throws IOException {
-		try (CoreDatabase firstStart = CoreDatabase.unused()) {
-			assertThat(SchemaDescription.of(this.jdbc).lines())
-				.containsExactlyElementsOf(SchemaDescription.of(firstStart.jdbc()).lines().toList());
+		if (schemaOfAFirstStart == null) {
+			try (CoreDatabase firstStart = CoreDatabase.unused()) {
+				schemaOfAFirstStart = SchemaDescription.of(firstStart.jdbc()).lines().toList();
+			}
 		}
+		assertThat(SchemaDescription.of(this.jdbc).lines()).containsExactlyElementsOf(schemaOfAFirstStart);
 		DatabaseClock.install(this.database.dataSource())
 			.freezeAt(this.jdbc.queryForObject("select max(created_at) from workhorse.job", OffsetDateTime.class)
 				.toInstant());

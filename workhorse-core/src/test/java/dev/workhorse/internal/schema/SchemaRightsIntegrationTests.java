@@ -32,8 +32,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @Tag(Kind.SCHEMA)
 class SchemaRightsIntegrationTests {
 
-	private final TestDatabase database = TestDatabase.create("empty", (dataSource) -> {
-	});
+	private final TestDatabase database = TestDatabase.create("core",
+			(dataSource) -> prepare(dataSource, SchemaMode.MIGRATE));
 
 	private final JdbcTemplate jdbc = new JdbcTemplate(this.database.dataSource());
 
@@ -56,13 +56,13 @@ class SchemaRightsIntegrationTests {
 
 	@Test
 	void absentSchemaIsToldApartWhenItIsOnlyValidated() {
+		dropSchema();
 		assertThatExceptionOfType(SchemaException.class).isThrownBy(() -> prepare(this.limited, SchemaMode.VALIDATE))
 			.withMessageContainingAll("'workhorse' is absent", "workhorse.schema.mode=migrate");
 	}
 
 	@Test
 	void olderSchemaIsRefusedAndANewerOneIsNot() {
-		prepare(this.database.dataSource(), SchemaMode.MIGRATE);
 		assertThatCode(() -> prepare(this.database.dataSource(), SchemaMode.VALIDATE)).doesNotThrowAnyException();
 		version(0);
 		assertThatExceptionOfType(SchemaException.class)
@@ -74,12 +74,14 @@ class SchemaRightsIntegrationTests {
 
 	@Test
 	void modeNoneTouchesNothing() {
+		dropSchema();
 		prepare(this.limited, SchemaMode.NONE);
 		assertThat(new JobSchema(this.database.dataSource(), "workhorse").version()).isNull();
 	}
 
 	@Test
 	void userWithoutTheRightToCreateIsToldWhatToDo() {
+		dropSchema();
 		assertThatExceptionOfType(SchemaException.class).isThrownBy(() -> prepare(this.limited, SchemaMode.MIGRATE))
 			.withMessageContainingAll("'workhorse'", "permission denied", "workhorse.schema.mode=validate");
 		assertThat(new JobSchema(this.database.dataSource(), "workhorse").version()).isNull();
@@ -87,6 +89,7 @@ class SchemaRightsIntegrationTests {
 
 	@Test
 	void userMayMigrateASchemaThatWasCreatedForIt() {
+		dropSchema();
 		this.jdbc.execute("create schema workhorse authorization " + this.user);
 		prepare(this.limited, SchemaMode.MIGRATE);
 		prepare(this.limited, SchemaMode.MIGRATE);
@@ -96,7 +99,6 @@ class SchemaRightsIntegrationTests {
 
 	@Test
 	void userWhoMayOnlyReadAndWriteRowsValidatesAndEnqueues() {
-		prepare(this.database.dataSource(), SchemaMode.MIGRATE);
 		this.jdbc.execute("grant usage on schema workhorse to " + this.user);
 		this.jdbc.execute("grant select, insert, update, delete on all tables in schema workhorse to " + this.user);
 		prepare(this.limited, SchemaMode.VALIDATE);
@@ -105,14 +107,12 @@ class SchemaRightsIntegrationTests {
 
 	@Test
 	void userWhoMayNotUseTheSchemaIsToldTheGrants() {
-		prepare(this.database.dataSource(), SchemaMode.MIGRATE);
 		assertThatExceptionOfType(SchemaException.class).isThrownBy(() -> prepare(this.limited, SchemaMode.VALIDATE))
 			.withMessageContainingAll("permission denied", "grant the database user usage on the schema");
 	}
 
 	@Test
 	void secretThatRowLevelSecurityHidesIsNotCalledLost() {
-		prepare(this.database.dataSource(), SchemaMode.MIGRATE);
 		this.jdbc.execute("""
 				grant usage on schema workhorse to %1$s;
 				grant select, insert, update, delete on all tables in schema workhorse to %1$s;
@@ -127,7 +127,6 @@ class SchemaRightsIntegrationTests {
 
 	@Test
 	void userWhoActsAsAnOwnerRoleEndsItsOwnBlockedSession() throws SQLException {
-		prepare(this.database.dataSource(), SchemaMode.MIGRATE);
 		String login = this.user + "_login";
 		this.jdbc.execute("""
 				grant usage on schema workhorse to %1$s;
@@ -152,6 +151,10 @@ class SchemaRightsIntegrationTests {
 		finally {
 			this.jdbc.execute("drop role " + login);
 		}
+	}
+
+	private void dropSchema() {
+		this.jdbc.execute("drop schema workhorse cascade");
 	}
 
 	private Connection connectAs(String login) throws SQLException {

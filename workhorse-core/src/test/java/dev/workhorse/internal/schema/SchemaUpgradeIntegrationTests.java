@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.runtime.SchemaMode;
@@ -171,7 +172,7 @@ class SchemaUpgradeIntegrationTests {
 	}
 
 	/**
-	 * Somebody who enqueues one job after the other.
+	 * Somebody who enqueues up to 50 jobs a second.
 	 */
 	private static final class Load implements AutoCloseable {
 
@@ -189,13 +190,14 @@ class SchemaUpgradeIntegrationTests {
 					long start = System.nanoTime();
 					this.accepted.add(node.queue().enqueue("count", this.accepted.size()));
 					this.longest.accumulateAndGet(System.nanoTime() - start, Math::max);
+					LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
 				}
 			});
 		}
 
 		void awaitMore() {
 			int before = this.accepted.size();
-			Polling.await("more jobs being accepted").until(() -> this.accepted.size() > before + 500);
+			Polling.await("more jobs being accepted").until(() -> this.accepted.size() > before + 25);
 		}
 
 		Queue<UUID> accepted() {

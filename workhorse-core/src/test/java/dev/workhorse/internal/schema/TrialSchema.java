@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import dev.workhorse.testsupport.TestDatabase;
+
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -22,14 +24,29 @@ final class TrialSchema {
 	private final String name;
 
 	/**
-	 * Create the schema at a released version.
+	 * Use one of the schemas of {@link #database}.
 	 */
-	TrialSchema(SchemaSources sources, JdbcTemplate jdbc, String name, int version) {
+	TrialSchema(SchemaSources sources, JdbcTemplate jdbc, String name) {
 		this.sources = sources;
 		this.jdbc = jdbc;
 		this.name = name;
-		jdbc.execute("create schema " + name);
-		sources.scripts(version).forEach((file) -> apply(file, SchemaSources.read(file)));
+	}
+
+	/**
+	 * Copy a database in which the schemas {@code workhorse} and
+	 * {@link FunctionUpgrade#SCHEMA} have the last released version.
+	 */
+	static TestDatabase database(SchemaSources sources) {
+		List<Path> scripts = sources.scripts(sources.version() - ((sources.isReleased()) ? 0 : 1));
+		int content = scripts.stream().map(SchemaSources::read).toList().hashCode();
+		return TestDatabase.create("trial_" + Integer.toHexString(content), (dataSource) -> {
+			JdbcTemplate jdbc = new JdbcTemplate(dataSource);
+			for (String name : List.of("workhorse", FunctionUpgrade.SCHEMA)) {
+				jdbc.execute("create schema " + name);
+				TrialSchema schema = new TrialSchema(sources, jdbc, name);
+				scripts.forEach((file) -> schema.apply(file, SchemaSources.read(file)));
+			}
+		});
 	}
 
 	void apply(Path file, String sql) {

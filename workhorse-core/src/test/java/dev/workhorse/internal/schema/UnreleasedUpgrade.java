@@ -35,7 +35,7 @@ final class UnreleasedUpgrade {
 
 	/**
 	 * Prepare the upgrade of a checkout.
-	 * @param jdbc a single connection to an empty database
+	 * @param jdbc a single connection to a {@link TrialSchema#database}
 	 */
 	UnreleasedUpgrade(SchemaSources sources, JdbcTemplate jdbc) {
 		this.sources = sources;
@@ -49,7 +49,7 @@ final class UnreleasedUpgrade {
 	 */
 	SortedMap<Path, String> scripts() {
 		SortedMap<Path, String> scripts = handWritten();
-		TrialSchema lastRelease = new TrialSchema(this.sources, this.jdbc, FunctionUpgrade.SCHEMA, this.version - 1);
+		TrialSchema lastRelease = new TrialSchema(this.sources, this.jdbc, FunctionUpgrade.SCHEMA);
 		scripts.headMap(this.directory.resolve(FUNCTIONS)).forEach(lastRelease::apply);
 		List<FunctionFile> functions = this.sources.functions();
 		FunctionUpgrade upgrade = new FunctionUpgrade(this.jdbc, functions);

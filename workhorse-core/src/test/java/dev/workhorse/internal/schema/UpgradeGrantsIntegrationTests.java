@@ -48,7 +48,9 @@ class UpgradeGrantsIntegrationTests {
 					grant select on workhorse.job_run to %2$s
 					""".formatted(application, reader));
 			try {
-				new SchemaMigrator(database.dataSource(), "workhorse", JobSchema.VERSION + 1).migrate();
+				String upgrade = SchemaScripts.upgradeInOneTransaction("workhorse", dump.version(),
+						JobSchema.VERSION + 1);
+				owner.execute("begin;" + upgrade + "commit");
 				assertThat(owner.queryForList(FIND_BY_PRIVILEGE, String.class, application, false))
 					.as("tables and views whose change set does not call copy_grants")
 					.isEmpty();

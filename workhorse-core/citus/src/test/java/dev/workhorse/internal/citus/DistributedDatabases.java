@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import javax.sql.DataSource;
 
 import dev.workhorse.citus.CitusSchemas;
+import dev.workhorse.testsupport.DatabaseClock;
 import dev.workhorse.testsupport.DatabaseVariant;
 import dev.workhorse.testsupport.TestDatabase;
 
@@ -48,11 +49,7 @@ public final class DistributedDatabases implements DatabaseVariant {
 	@Override
 	public TestDatabase create(Consumer<DataSource> migration) {
 		if (!Cluster.isGiven()) {
-			return TestDatabase.create("functions", (dataSource) -> {
-				migration.accept(dataSource);
-				StandInCatalog.create(new JdbcTemplate(dataSource), "");
-				migration.accept(dataSource);
-			});
+			return TestDatabase.create("functions", withStandInCatalog(migration));
 		}
 		Cluster cluster = new Cluster();
 		cluster.nodes.subList(0, 2).forEach((node) -> cluster.on(node).execute(CREATE_CLOCK));
@@ -62,6 +59,17 @@ public final class DistributedDatabases implements DatabaseVariant {
 		this.clusters.put(cluster.database, cluster);
 		this.templates.put(cluster.database, new FixtureTemplate(cluster));
 		return cluster.database;
+	}
+
+	@Override
+	public TestDatabase borrow(Consumer<DataSource> migration) {
+		return (Cluster.isGiven()) ? create(migration) : TestDatabase.borrow("functions_with_clock",
+				withStandInCatalog(migration).andThen(DatabaseClock::install));
+	}
+
+	private static Consumer<DataSource> withStandInCatalog(Consumer<DataSource> migration) {
+		return migration.andThen((dataSource) -> StandInCatalog.create(new JdbcTemplate(dataSource), ""))
+			.andThen(migration);
 	}
 
 	@Override
