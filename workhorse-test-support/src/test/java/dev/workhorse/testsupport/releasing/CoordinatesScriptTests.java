@@ -57,8 +57,8 @@ class CoordinatesScriptTests {
 		String snapshot = element("version").replace("-SNAPSHOT", "") + "-SNAPSHOT";
 		this.checkout.succeed(".ci/set-version", VERSION);
 		Map<String, String> files = this.checkout.read(".");
-		assertThat(containing(files, Pattern.quote(snapshot))).isSubsetOf("CHANGELOG.md");
-		assertThat(containing(files, VERSION)).containsAll(containing(files, "(?m)^\t+<artifactId>workhorse-parent<"))
+		assertThat(containing(files, snapshot)).isSubsetOf("CHANGELOG.md");
+		assertThat(containing(files, VERSION)).containsAll(matching(files, "<artifactId>workhorse-parent<", "^\t+%s"))
 			.contains("README.md", "docs/upgrade.md")
 			.anyMatch((path) -> path.endsWith("/Release.java"));
 	}
@@ -70,9 +70,12 @@ class CoordinatesScriptTests {
 		Map<String, String> before = this.checkout.read(".");
 		this.checkout.succeed(".ci/set-group", GROUP);
 		Map<String, String> files = this.checkout.read(".");
-		assertThat(containing(files, "%1$s</groupId>|\\bgroup\\W+%1$s|%1$s:workhorse".formatted(Pattern.quote(old))))
+		assertThat(containing(files, old + "</groupId>"))
 			.isSubsetOf("CHANGELOG.md");
-		assertThat(containing(files, "(package|import) " + Pattern.quote(GROUP))).isEmpty();
+		assertThat(containing(files, old + ":workhorse")).isSubsetOf("CHANGELOG.md");
+		assertThat(matching(files, old, "group(?<=\\bgroup)\\W+%s"))
+			.isSubsetOf("CHANGELOG.md");
+		assertThat(matching(files, GROUP, "(package|import) %s")).isEmpty();
 		this.checkout.succeed(".ci/set-group", old);
 		files.putAll(this.checkout.read("."));
 		assertThat(files.keySet()).filteredOn((path) -> !files.get(path).equals(before.get(path))).isEmpty();
@@ -111,14 +114,22 @@ class CoordinatesScriptTests {
 		return Files.readString(this.checkout.file("pom.xml")).split("</?" + name + ">", 3)[1];
 	}
 
-	private static List<String> containing(Map<String, String> files, String regex) {
-		Pattern pattern = Pattern.compile(regex);
+	private static List<String> containing(Map<String, String> files, String text) {
 		return files.keySet()
 			.stream()
 			.filter((path) -> !path.endsWith("/CoordinatesScriptTests.java")
 					&& !path.endsWith("/PublishScriptTests.java"))
-			.filter((path) -> pattern.matcher(files.get(path)).find())
+			.filter((path) -> files.get(path).contains(text))
 			.toList();
+	}
+
+	/**
+	 * Find the files that have a text in the place of the {@code %s} of a pattern. A
+	 * pattern is quickest if it begins with a word.
+	 */
+	private static List<String> matching(Map<String, String> files, String text, String regex) {
+		Pattern pattern = Pattern.compile(regex.formatted(Pattern.quote(text)), Pattern.MULTILINE);
+		return containing(files, text).stream().filter((path) -> pattern.matcher(files.get(path)).find()).toList();
 	}
 
 }

@@ -52,27 +52,34 @@ class PublishScriptTests {
 	@TempDir
 	static Path keyring;
 
-	private static String key;
+	/** Most tests use this one, because gpg-agent spends a second on a passphrase. */
+	private static String plainKey;
+
+	private static String protectedKey;
 
 	private Checkout checkout;
 
 	private MockPortal portal;
 
 	@BeforeAll
-	static void createKey() throws Exception {
+	static void createKeys() throws Exception {
 		Checkout owner = new Checkout(keyring);
 		owner.environment.put("GNUPGHOME", keyring.toString());
 		owner.write("gpg-agent.conf", "s2k-count 65536\n");
 		owner.write("gpg.conf", "batch\nquiet\nno-permission-warning\npinentry-mode loopback\n");
 		try {
-			owner.succeed("gpg", "--passphrase", PASSPHRASE, "--quick-generate-key", "Test", "ed25519", "sign",
-					"never");
-			owner.succeed("gpg", "--passphrase", PASSPHRASE, "--output", "key.asc", "--armor", "--export-secret-keys");
+			plainKey = createKey(owner, "Plain", "");
+			protectedKey = createKey(owner, "Protected", PASSPHRASE);
 		}
 		finally {
 			owner.succeed("gpgconf", "--kill", "gpg-agent");
 		}
-		key = Files.readString(owner.file("key.asc"));
+	}
+
+	private static String createKey(Checkout owner, String name, String passphrase) throws Exception {
+		owner.succeed("gpg", "--passphrase", passphrase, "--quick-generate-key", name, "ed25519", "sign", "never");
+		owner.succeed("gpg", "--passphrase", passphrase, "--output", name, "--armor", "--export-secret-keys", name);
+		return Files.readString(owner.file(name));
 	}
 
 	@BeforeEach
@@ -81,7 +88,7 @@ class PublishScriptTests {
 		this.checkout = new Checkout(directory);
 		this.checkout.environment.putAll(Map.of("PUBLISH_URL", "http://" + this.portal.address() + "/",
 				"PUBLISH_USERNAME", MockPortal.USERNAME, "PUBLISH_PASSWORD", MockPortal.PASSWORD, "PUBLISH_GPG_KEY",
-				key, "PUBLISH_GPG_PASSPHRASE", PASSPHRASE));
+				plainKey));
 		for (String path : List.of("release", "publish", "set-version", "releasing", "application")) {
 			this.checkout.take(".ci/" + path);
 		}
@@ -103,6 +110,7 @@ class PublishScriptTests {
 
 	@Test
 	void uploadsTheCheckedBytesWithASignatureForEachArtifact() throws Exception {
+		useProtectedKey();
 		this.portal.states.addAll(List.of("PENDING", MockPortal.OUTAGE, "VALIDATED", "PUBLISHING"));
 		this.checkout.succeed(".ci/release");
 		Map<String, String> checked = this.checkout.read("target/repository");
@@ -214,6 +222,7 @@ class PublishScriptTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "PUBLISH_GPG_KEY", "PUBLISH_GPG_PASSPHRASE" })
 	void uploadsNothingThatItCannotSign(String name) throws Exception {
+		useProtectedKey();
 		this.checkout.environment.put(name, "wrong");
 		this.checkout.succeed(".ci/release");
 		assertRefused(name);
@@ -290,6 +299,10 @@ class PublishScriptTests {
 		this.checkout.succeed(".ci/release");
 		Files.delete(this.checkout.file(JAR));
 		assertRefused("has changed since it was checked");
+	}
+
+	private void useProtectedKey() {
+		this.checkout.environment.putAll(Map.of("PUBLISH_GPG_KEY", protectedKey, "PUBLISH_GPG_PASSPHRASE", PASSPHRASE));
 	}
 
 	private void commitAndTag(String version, String home) throws IOException, InterruptedException {
