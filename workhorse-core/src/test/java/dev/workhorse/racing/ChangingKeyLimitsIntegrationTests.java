@@ -76,7 +76,7 @@ class ChangingKeyLimitsIntegrationTests {
 	@AfterEach
 	void stopNodes() {
 		this.nodes.forEach((node) -> node.stop(Duration.ofSeconds(5)));
-		database.empty();
+		database.empty(false);
 	}
 
 	@ParameterizedTest(name = "{0}, queue with a limit per key: {1}")

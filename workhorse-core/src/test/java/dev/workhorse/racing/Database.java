@@ -11,17 +11,21 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import javax.sql.DataSource;
 
+import dev.workhorse.DeadAttempts;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.OwnPostgresServer;
 import dev.workhorse.testsupport.PostgresServer;
 import dev.workhorse.testsupport.TestDatabase;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
  * A PostgreSQL of the test's own, which shares its clock and lets it read the log.
@@ -29,6 +33,14 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 final class Database implements AutoCloseable {
 
 	private static final Pattern DEADLOCK = Pattern.compile("ERROR:  deadlock detected.*?HINT:", Pattern.DOTALL);
+
+	private static final String TABLES = """
+			select 'workhorse.' || tablename
+			from pg_tables
+			where schemaname = 'workhorse' and tablename !~ 'key_secret|changelog|job_statistics|version'
+			""";
+
+	private static final int DEAD_ATTEMPTS = 15_000;
 
 	private final OwnPostgresServer server = PostgresServer.startOwn(Map.of("logging_collector", "on", "log_filename",
 			"server.log", "log_rotation_size", "0", "log_rotation_age", "0", "lc_messages", "C",
@@ -41,6 +53,9 @@ final class Database implements AutoCloseable {
 	private final JdbcTemplate jdbc = new JdbcTemplate(pool("test", 2));
 
 	private long logPosition;
+
+	/** The session that holds an old snapshot. */
+	private @Nullable SingleConnectionDataSource report;
 
 	private static void migrate(DataSource dataSource) {
 		Workhorse.builder(dataSource).build().prepareSchema();
@@ -81,12 +96,49 @@ final class Database implements AutoCloseable {
 		}));
 	}
 
-	void empty() {
-		this.jdbc.execute("truncate change, effect, parking, placement, " + this.jdbc.queryForObject("""
-				select string_agg('workhorse.' || tablename, ', ')
-				from pg_tables
-				where schemaname = 'workhorse' and tablename !~ 'key_secret|changelog|job_statistics|version'
-				""", String.class));
+	/**
+	 * Remove all jobs. It truncates the tables only when an old snapshot begins or ends,
+	 * because every session must then plan each statement again.
+	 * @param underAnOldSnapshot whether a snapshot is to keep many dead attempts
+	 */
+	void empty(boolean underAnOldSnapshot) {
+		List<String> tables = this.jdbc.queryForList(TABLES, String.class);
+		this.jdbc.execute("truncate change, effect, parking, placement");
+		if (underAnOldSnapshot == (this.report != null)) {
+			deleteRows(tables);
+			return;
+		}
+		this.jdbc.execute("truncate " + String.join(", ", tables));
+		if (underAnOldSnapshot) {
+			beginReport();
+		}
+		else {
+			endReport();
+		}
+	}
+
+	private void deleteRows(List<String> tables) {
+		String deletes = tables.stream().map("delete from %s;"::formatted).collect(Collectors.joining());
+		// no trigger notes these changes
+		this.jdbc.execute("do $$ begin set local session_replication_role = replica; lock table %s; %s end $$"
+			.formatted(String.join(", ", tables), deletes));
+	}
+
+	private void beginReport() {
+		this.report = new SingleConnectionDataSource(this.database.jdbcUrl(), true);
+		new JdbcTemplate(this.report).execute("begin isolation level repeatable read; select 1");
+		DeadAttempts.add(this.jdbc, DEAD_ATTEMPTS);
+	}
+
+	private void endReport() {
+		// waits for the server, which closing the connection does not
+		new JdbcTemplate(this.report).execute("rollback");
+		this.report.destroy();
+		this.report = null;
+	}
+
+	boolean keepsDeadAttempts() {
+		return DeadAttempts.areKept(this.jdbc, DEAD_ATTEMPTS);
 	}
 
 	List<UUID> liveJobs() {
@@ -134,6 +186,9 @@ final class Database implements AutoCloseable {
 	@Override
 	public void close() {
 		try (this.server) {
+			if (this.report != null) {
+				endReport();
+			}
 			this.database.close();
 		}
 	}

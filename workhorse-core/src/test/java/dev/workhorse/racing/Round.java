@@ -48,6 +48,9 @@ final class Round {
 
 	private static final int MOVES_PER_CALLER = 20;
 
+	/** How many rounds share an old snapshot, or go without one. */
+	private static final int ROUNDS_IN_A_ROW = 6;
+
 	/** How long no job may change before the live ones count as stuck. */
 	private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -85,7 +88,7 @@ final class Round {
 		this.random = new Random(new SplittableRandom(seed).nextLong());
 		this.favouredType = Handlers.TYPES.get(this.random.nextInt(Handlers.TYPES.size()));
 		this.favouredQueue = QUEUES.get(this.random.nextInt(QUEUES.size()));
-		this.underAnOldSnapshot = seed % 2 == 0;
+		this.underAnOldSnapshot = seed / ROUNDS_IN_A_ROW % 2 != 0;
 		this.verdict = new Verdict(seed, this.history);
 	}
 
@@ -105,7 +108,7 @@ final class Round {
 	}
 
 	Verdict run() throws InterruptedException {
-		this.database.empty();
+		this.database.empty(this.underAnOldSnapshot);
 		try {
 			Stream.of("a", "b").map(this::node).forEach(this.nodes::add);
 			this.nodes.forEach(Workhorse::start);

@@ -4,8 +4,8 @@
  * handlers and, through triggers, every committed change of a job. Once all jobs have
  * ended, each {@code Feature} checks its rules on that history: nothing ran twice, early,
  * out of order or after its cancellation, nothing waits for ever, counts are true, and
- * the server logged no deadlock. Calls use each isolation level, and a third of the
- * rounds run under an old snapshot.
+ * the server logged no deadlock. Calls use each isolation level, and half of the rounds
+ * run under an old snapshot.
  * <p>
  * To add a feature, write one class like {@code Pauses} and list it in
  * {@code Feature.all()}.
