@@ -28,11 +28,13 @@ final class Callers {
 	/** All callers do the same for a while, so that they meet. */
 	private static final int CALLS_IN_A_ROW = 24;
 
+	private static final Duration SLOW_PAUSE = Duration.ofSeconds(1);
+
 	private final AtomicInteger calls = new AtomicInteger();
 
 	private final List<Traffic> traffic;
 
-	private volatile Duration pause;
+	private final Duration pause;
 
 	private final Requests requests = new Requests();
 
@@ -41,6 +43,8 @@ final class Callers {
 	private final List<Workhorse> applications = new ArrayList<>();
 
 	private volatile boolean running = true;
+
+	private volatile boolean slow;
 
 	Callers(List<Traffic> traffic, Duration pause) {
 		this.traffic = traffic;
@@ -63,7 +67,7 @@ final class Callers {
 		startThread(newApplication(dataSource), dataSource, seed, (caller) -> {
 			while (this.running) {
 				only.call(caller);
-				LockSupport.parkNanos(interval.toNanos());
+				pause(interval);
 			}
 		});
 	}
@@ -88,21 +92,25 @@ final class Callers {
 		while (this.running) {
 			int turn = this.calls.getAndIncrement() / CALLS_IN_A_ROW;
 			this.traffic.get(turn % this.traffic.size()).call(caller);
-			LockSupport.parkNanos(this.pause.toNanos());
+			pause(this.pause);
 		}
 	}
 
+	private void pause(Duration usual) {
+		LockSupport.parkNanos(((this.slow) ? SLOW_PAUSE : usual).toNanos());
+	}
+
 	/**
-	 * Call only ten times a second on each thread, while something needs the processor.
+	 * Call only once a second on each thread, while the test waits for something else.
 	 */
 	void slowDownDuring(Runnable work) {
-		Duration usual = this.pause;
-		this.pause = Duration.ofMillis(100);
+		this.slow = true;
 		try {
 			work.run();
 		}
 		finally {
-			this.pause = usual;
+			this.slow = false;
+			this.threads.forEach(LockSupport::unpark);
 		}
 	}
 
@@ -150,6 +158,7 @@ final class Callers {
 	 */
 	void awaitEachSituation(JdbcTemplate jdbc) {
 		Polling.await("each situation")
+			.pollInterval(Evidence.POLL_INTERVAL)
 			.ignoreExceptionsMatching(Outages::explain)
 			.until(() -> missingSituations(jdbc), List::isEmpty);
 	}

@@ -102,16 +102,19 @@ class ChaosIntegrationTests {
 				Polling.await("a claim that stores a result")
 					.until(() -> oldSnapshot || BusyTraffic.carriedResults(direct) > 0);
 				System.out.println("Before the faults: " + Polling.await("aborts and releases")
+					.pollInterval(Evidence.POLL_INTERVAL)
 					.until(() -> AbortTraffic.counts(direct), (counts) -> counts.areAtLeast(MIN_ABORTS_AND_RELEASES)));
-				faults.inject(DURATION);
-				killUntilATakeover(direct, faults);
+				faults.inject(DURATION, callers);
+				killUntilATakeover(direct, faults, callers);
 				// on a busy machine, nodes are often late with their heartbeats, and
 				// their handlers do not count
 				Polling.await("handlers that count")
+					.pollInterval(Evidence.POLL_INTERVAL)
 					.ignoreExceptionsMatching(Outages::explain)
 					.until(() -> queuesWithEvidence(direct), (queues) -> queues.containsAll(TIMED_QUEUES));
 				// under an old snapshot, nodes use only the round robin
 				Polling.await("switches between claims")
+					.pollInterval(Evidence.POLL_INTERVAL)
 					.ignoreExceptionsMatching(Outages::explain)
 					.until(() -> switches.missingOf(ClaimSwitches.PER_KEY),
 							(missing) -> oldSnapshot || missing.isEmpty());
@@ -140,10 +143,10 @@ class ChaosIntegrationTests {
 		}
 	}
 
-	private static void killUntilATakeover(JdbcTemplate jdbc, Faults faults) {
+	private static void killUntilATakeover(JdbcTemplate jdbc, Faults faults, Callers callers) {
 		Polling.await("a takeover").ignoreExceptionsMatching(Outages::explain).until(() -> {
 			if (jdbc.queryForList("select from workhorse.job_event where kind = 'lease-expired' limit 1").isEmpty()) {
-				faults.repeatKill();
+				faults.repeatKill(callers);
 				return false;
 			}
 			return true;

@@ -114,6 +114,10 @@ class DaysWorkIntegrationTests {
 				.isEmpty();
 			Invariants.check(database.dataSource());
 			this.growth.check();
+			// a short run stays within the margins of that check even if it keeps every job
+			Polling.await("the removal of all jobs")
+				.pollInterval(Evidence.POLL_INTERVAL)
+				.until(() -> jdbc.queryForObject("select count(*) from workhorse.job", Long.class), (left) -> left == 0);
 		}
 		finally {
 			callers.shutdownNow();

@@ -1,5 +1,6 @@
 package dev.workhorse.chaos;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * jobs have ended. A rule is a query for what breaks it.
  */
 final class Evidence {
+
+	/** For queries that read whole tables, and would slow down what they wait for. */
+	static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
 	private static final String TABLES = """
 			create table request (
@@ -227,6 +231,7 @@ final class Evidence {
 	 */
 	static void awaitEnd(JdbcTemplate jdbc) {
 		Polling.await("end of all jobs")
+			.pollInterval(POLL_INTERVAL)
 			.untilAsserted(() -> assertThat(jdbc.queryForObject(LEFT_OVER, String.class)).isNull());
 	}
 

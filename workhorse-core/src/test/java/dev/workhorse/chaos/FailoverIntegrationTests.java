@@ -73,8 +73,12 @@ class FailoverIntegrationTests {
 				primary.kill();
 				int before = callers.requests().count();
 				standby.promote();
-				awaitWork(jdbc, "Failover %d after %d requests".formatted(round, before));
+				OffsetDateTime promoted = Instant.now().atOffset(ZoneOffset.UTC);
+				Map<String, Object> first = awaitJobs(jdbc, promoted, 1);
+				System.out.printf("Failover %d after %d requests: first job accepted after %.1f s, done after %.1f s%n",
+						round, before, (Double) first.get("accepted"), (Double) first.get("done"));
 				callers.awaitEachKind();
+				awaitJobs(jdbc, promoted, JOBS_AFTERWARDS);
 				callers.awaitEachSituation(jdbc);
 				callers.stop();
 				Evidence.awaitEnd(jdbc);
@@ -86,18 +90,15 @@ class FailoverIntegrationTests {
 		}
 	}
 
-	private static void awaitWork(JdbcTemplate jdbc, String title) {
-		OffsetDateTime promoted = Instant.now().atOffset(ZoneOffset.UTC);
-		Map<String, Object> done = Polling.await("work goes on").until(() -> {
+	private static Map<String, Object> awaitJobs(JdbcTemplate jdbc, OffsetDateTime promoted, int jobs) {
+		return Polling.await("work goes on").pollInterval(Evidence.POLL_INTERVAL).until(() -> {
 			try {
 				return jdbc.queryForMap(DONE_SINCE, promoted, promoted, promoted);
 			}
 			catch (RuntimeException ex) {
 				return Map.of("jobs", 0L, "exception", ex);
 			}
-		}, (counts) -> (Long) counts.get("jobs") > JOBS_AFTERWARDS);
-		System.out.printf("%s: the first job was accepted %.1f s after the promotion and done after %.1f s%n", title,
-				(Double) done.get("accepted"), (Double) done.get("done"));
+		}, (counts) -> (Long) counts.get("jobs") >= jobs);
 	}
 
 }

@@ -114,12 +114,12 @@ final class Faults {
 	/**
 	 * Inject faults for a while, then put everything right.
 	 */
-	void inject(Duration duration) {
+	void inject(Duration duration, Callers callers) {
 		long end = System.nanoTime() + duration.toNanos();
 		while (System.nanoTime() - end < 0 || this.counts.size() < Kind.values().length) {
 			Kind kind = next();
 			this.counts.merge(kind, 1, Integer::sum);
-			inject(kind);
+			inject(kind, callers);
 			waitFor(millis(SHORTEST_BREAK, LONGEST_BREAK));
 		}
 		repairAll();
@@ -129,9 +129,9 @@ final class Faults {
 	 * Make up for a kill that has hit no job, as when the paused node had already sent
 	 * its last result.
 	 */
-	void repeatKill() {
+	void repeatKill(Callers callers) {
 		kill(this.random.nextInt(this.nodes.size()));
-		waitFor(Nature.WILD.lease().multipliedBy(3));
+		callers.slowDownDuring(() -> waitFor(Nature.WILD.lease().multipliedBy(3)));
 	}
 
 	private void repairAll() {
@@ -185,7 +185,7 @@ final class Faults {
 		this.repairs.add(new Repair(System.nanoTime() + delay.toNanos(), action));
 	}
 
-	private void inject(Kind kind) {
+	private void inject(Kind kind, Callers callers) {
 		switch (kind) {
 			case KILL -> kill(this.random.nextInt(this.nodes.size()));
 			case PAUSE -> pause(this.nodes.get(this.random.nextInt(this.nodes.size())));
@@ -202,8 +202,8 @@ final class Faults {
 				this.proxy.mute();
 				repairIn(millis(50, 500), this.proxy::heal);
 			}
-			case DROP -> drop(Duration.ZERO);
-			case DROP_AND_KEEP_SESSIONS -> drop(Nature.WILD.lease().multipliedBy(2));
+			case DROP -> drop(Duration.ZERO, callers);
+			case DROP_AND_KEEP_SESSIONS -> drop(Nature.WILD.lease().multipliedBy(2), callers);
 			case CRASH -> crash();
 			case RESTART -> {
 				this.server.stop();
@@ -219,7 +219,7 @@ final class Faults {
 	 * are cut in the end, as the application's {@code socketTimeout} would do.
 	 * @param survival how long their sessions live on
 	 */
-	private void drop(Duration survival) {
+	private void drop(Duration survival, Callers callers) {
 		repairAll();
 		Polling.await("a node that closes its lost connections").until(() -> {
 			waitFor(ChaosWorker.SESSION_CHECK_INTERVAL.multipliedBy(3));
@@ -227,14 +227,18 @@ final class Faults {
 			waitFor(survival);
 			long before = countClosings();
 			this.proxy.endDroppedSessions();
-			long end = System.nanoTime() + LONGEST_WAIT.toNanos();
-			while (countClosings() == before && System.nanoTime() - end < 0) {
-				waitFor(Duration.ofMillis(50));
-			}
+			callers.slowDownDuring(() -> waitForAClosing(before));
 			boolean closed = countClosings() > before;
 			this.proxy.cutDropped();
 			return closed;
 		});
+	}
+
+	private void waitForAClosing(long before) {
+		long end = System.nanoTime() + LONGEST_WAIT.toNanos();
+		while (countClosings() == before && System.nanoTime() - end < 0) {
+			waitFor(Duration.ofMillis(50));
+		}
 	}
 
 	private long countClosings() {

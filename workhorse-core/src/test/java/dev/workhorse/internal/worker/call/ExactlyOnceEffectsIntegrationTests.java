@@ -105,6 +105,8 @@ class ExactlyOnceEffectsIntegrationTests {
 	private static int supersede(Conductor conductor) {
 		int superseded = 0;
 		while (superseded < MOST_SUPERSEDED && database.count("job_run") > 0) {
+			Polling.await("a running execution, or the end")
+				.until(() -> database.count("job_run where state = 'running'") > 0 || database.count("job_run") == 0);
 			List<InvokeRequest> running = database.jdbc().queryForList("""
 					select cast(payload as int)
 					from workhorse.job_run
