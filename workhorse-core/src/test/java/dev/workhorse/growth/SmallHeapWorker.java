@@ -2,10 +2,10 @@ package dev.workhorse.growth;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.runtime.Workhorse;
-import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * A worker in a JVM of its own with little memory, for
@@ -17,8 +17,8 @@ public final class SmallHeapWorker {
 	}
 
 	public static void main(String[] args) {
-		PGSimpleDataSource dataSource = new PGSimpleDataSource();
-		dataSource.setUrl(args[0]);
+		HikariDataSource dataSource = new HikariDataSource();
+		dataSource.setJdbcUrl(args[0]);
 		AtomicInteger large = new AtomicInteger();
 		Workhorse.builder(dataSource)
 			.lease(Nodes.LEASE)

@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.EventMatch;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.runtime.Workhorse;
-import org.postgresql.ds.PGSimpleDataSource;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -27,8 +27,8 @@ public final class StepsWorker {
 	}
 
 	public static void main(String[] args) {
-		PGSimpleDataSource dataSource = new PGSimpleDataSource();
-		dataSource.setUrl(args[0]);
+		HikariDataSource dataSource = new HikariDataSource();
+		dataSource.setJdbcUrl(args[0]);
 		StepsWorker worker = new StepsWorker(new JdbcTemplate(dataSource));
 		Workhorse.builder(dataSource)
 			.lease(Duration.ofMillis(500))

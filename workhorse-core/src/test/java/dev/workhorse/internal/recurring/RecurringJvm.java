@@ -4,11 +4,11 @@ import java.time.Duration;
 
 import javax.sql.DataSource;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.operations.reports.Internals;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
-import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * A node in a JVM of its own that runs recurring jobs until it is killed.
@@ -27,8 +27,8 @@ public final class RecurringJvm {
 	}
 
 	public static void main(String[] args) {
-		PGSimpleDataSource dataSource = new PGSimpleDataSource();
-		dataSource.setUrl(args[0]);
+		HikariDataSource dataSource = new HikariDataSource();
+		dataSource.setJdbcUrl(args[0]);
 		Workhorse node = node(dataSource);
 		node.start();
 		Polling.await("working").until(() -> Internals.of(node).workerStatus().working());

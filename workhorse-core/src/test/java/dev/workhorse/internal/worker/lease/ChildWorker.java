@@ -2,6 +2,7 @@ package dev.workhorse.internal.worker.lease;
 
 import java.time.Duration;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.operations.reports.Internals;
@@ -10,7 +11,6 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
-import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * A worker in a JVM of its own, for {@link CrashRecoveryIntegrationTests}.
@@ -21,8 +21,8 @@ public final class ChildWorker {
 	}
 
 	public static void main(String[] args) {
-		PGSimpleDataSource dataSource = new PGSimpleDataSource();
-		dataSource.setUrl(args[0]);
+		HikariDataSource dataSource = new HikariDataSource();
+		dataSource.setJdbcUrl(args[0]);
 		boolean frozen = Boolean.parseBoolean(args[2]);
 		if (frozen) {
 			NodeClock.freeze();
