@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 
 import javax.sql.DataSource;
 
+import dev.workhorse.CoreDatabase;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import org.assertj.core.api.SoftAssertions;
@@ -74,6 +75,7 @@ final class Callers {
 
 	private Workhorse newApplication(DataSource dataSource) {
 		Workhorse workhorse = ChaosWorker.configure(Workhorse.builder(dataSource))
+			.codec(CoreDatabase.CODEC)
 			.keyWait(Duration.ofMinutes(1))
 			.build();
 		this.applications.add(workhorse);

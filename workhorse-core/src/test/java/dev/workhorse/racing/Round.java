@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import dev.workhorse.CoreDatabase;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.racing.Feature.Move;
 import dev.workhorse.runtime.SchemaMode;
@@ -127,6 +128,7 @@ final class Round {
 	private Workhorse node(String name) {
 		WorkhorseBuilder node = Workhorse.builder(this.application.getDataSource())
 			.name(name)
+			.codec(CoreDatabase.CODEC)
 			.schemaMode(SchemaMode.NONE)
 			.transactionManager(this.transactionManager)
 			// never expires, so that no job runs twice by right
