@@ -13,6 +13,7 @@ import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.Polling;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -23,6 +24,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
 final class AbortTraffic implements Traffic {
 
 	static final String KIND = "aborted";
+
+	/** While it has a row, jobs hang whatever their age. */
+	static final String TABLES = "create table wanted_hang (millis bigint not null);";
 
 	private static final Audit AUDIT = new Audit("chaos", "it hangs");
 
@@ -71,7 +75,10 @@ final class AbortTraffic implements Traffic {
 
 	/** A job hangs only while it is young, so that a backlog does not prolong the run. */
 	private static final String MILLIS_TO_HANG = """
-			select cast(1000 * extract(epoch from created_at + interval '2 seconds' - clock_timestamp()) as bigint)
+			select coalesce(
+			  (select millis from wanted_hang),
+			  cast(1000 * extract(epoch from created_at + interval '2 seconds' - clock_timestamp()) as bigint)
+			)
 			from workhorse.job
 			where id = ?
 			""";
@@ -91,6 +98,19 @@ final class AbortTraffic implements Traffic {
 	static Counts counts(JdbcTemplate jdbc) {
 		return jdbc.queryForObject(COUNTS, (row, index) -> new Counts(row.getInt("aborts"), row.getInt("releases")),
 				KIND);
+	}
+
+	/**
+	 * Wait for some aborts and releases. Jobs hang for longer meanwhile, because on a busy
+	 * machine few are still young when an operator gets to them.
+	 */
+	static Counts awaitCounts(JdbcTemplate jdbc, int each) {
+		jdbc.update("insert into wanted_hang values (5000)");
+		Counts counts = Polling.await("aborts and releases")
+			.pollInterval(Evidence.POLL_INTERVAL)
+			.until(() -> counts(jdbc), (seen) -> seen.areAtLeast(each));
+		jdbc.update("delete from wanted_hang");
+		return counts;
 	}
 
 	@Override

@@ -68,7 +68,7 @@ final class Callers {
 		startThread(newApplication(dataSource), dataSource, seed, (caller) -> {
 			while (this.running) {
 				only.call(caller);
-				pause(interval);
+				LockSupport.parkNanos(interval.toNanos());
 			}
 		});
 	}
@@ -94,16 +94,13 @@ final class Callers {
 		while (this.running) {
 			int turn = this.calls.getAndIncrement() / CALLS_IN_A_ROW;
 			this.traffic.get(turn % this.traffic.size()).call(caller);
-			pause(this.pause);
+			LockSupport.parkNanos(((this.slow) ? SLOW_PAUSE : this.pause).toNanos());
 		}
-	}
-
-	private void pause(Duration usual) {
-		LockSupport.parkNanos(((this.slow) ? SLOW_PAUSE : usual).toNanos());
 	}
 
 	/**
 	 * Call only once a second on each thread, while the test waits for something else.
+	 * Steady traffic keeps its pace.
 	 */
 	void slowDownDuring(Runnable work) {
 		this.slow = true;

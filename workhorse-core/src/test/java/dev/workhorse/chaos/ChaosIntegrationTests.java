@@ -101,9 +101,8 @@ class ChaosIntegrationTests {
 				// under an old snapshot, claims store no results
 				Polling.await("a claim that stores a result")
 					.until(() -> oldSnapshot || BusyTraffic.carriedResults(direct) > 0);
-				System.out.println("Before the faults: " + Polling.await("aborts and releases")
-					.pollInterval(Evidence.POLL_INTERVAL)
-					.until(() -> AbortTraffic.counts(direct), (counts) -> counts.areAtLeast(MIN_ABORTS_AND_RELEASES)));
+				callers.slowDownDuring(() -> System.out
+					.println("Before the faults: " + AbortTraffic.awaitCounts(direct, MIN_ABORTS_AND_RELEASES)));
 				faults.inject(DURATION, callers);
 				killUntilATakeover(direct, faults, callers);
 				// on a busy machine, nodes are often late with their heartbeats, and
