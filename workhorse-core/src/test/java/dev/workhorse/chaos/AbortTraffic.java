@@ -101,8 +101,8 @@ final class AbortTraffic implements Traffic {
 	}
 
 	/**
-	 * Wait for some aborts and releases. Jobs hang for longer meanwhile, because on a busy
-	 * machine few are still young when an operator gets to them.
+	 * Wait for some aborts and releases. Jobs hang for longer meanwhile, because on a
+	 * busy machine few are still young when an operator gets to them.
 	 */
 	static Counts awaitCounts(JdbcTemplate jdbc, int each) {
 		jdbc.update("insert into wanted_hang values (5000)");

@@ -114,10 +114,12 @@ class DaysWorkIntegrationTests {
 				.isEmpty();
 			Invariants.check(database.dataSource());
 			this.growth.check();
-			// a short run stays within the margins of that check even if it keeps every job
+			// a short run stays within the margins of that check even if it keeps every
+			// job
 			Polling.await("the removal of all jobs")
 				.pollInterval(Evidence.POLL_INTERVAL)
-				.until(() -> jdbc.queryForObject("select count(*) from workhorse.job", Long.class), (left) -> left == 0);
+				.until(() -> jdbc.queryForObject("select count(*) from workhorse.job", Long.class),
+						(left) -> left == 0);
 		}
 		finally {
 			callers.shutdownNow();

@@ -221,8 +221,8 @@ final class Evidence {
 	}
 
 	static void createTables(DataSource dataSource) {
-		new JdbcTemplate(dataSource).execute(TABLES + Timeline.TABLES + BusyTraffic.TABLES + AbortTraffic.TABLES + FullPoolTraffic.TABLES
-				+ CopyTraffic.TABLES + EffectTraffic.REFUSAL);
+		new JdbcTemplate(dataSource).execute(TABLES + Timeline.TABLES + BusyTraffic.TABLES + AbortTraffic.TABLES
+				+ FullPoolTraffic.TABLES + CopyTraffic.TABLES + EffectTraffic.REFUSAL);
 		OwnLimitsTraffic.setLimits(dataSource);
 	}
 

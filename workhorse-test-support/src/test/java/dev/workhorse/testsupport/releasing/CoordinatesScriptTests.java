@@ -70,11 +70,9 @@ class CoordinatesScriptTests {
 		Map<String, String> before = this.checkout.read(".");
 		this.checkout.succeed(".ci/set-group", GROUP);
 		Map<String, String> files = this.checkout.read(".");
-		assertThat(containing(files, old + "</groupId>"))
-			.isSubsetOf("CHANGELOG.md");
+		assertThat(containing(files, old + "</groupId>")).isSubsetOf("CHANGELOG.md");
 		assertThat(containing(files, old + ":workhorse")).isSubsetOf("CHANGELOG.md");
-		assertThat(matching(files, old, "group(?<=\\bgroup)\\W+%s"))
-			.isSubsetOf("CHANGELOG.md");
+		assertThat(matching(files, old, "group(?<=\\bgroup)\\W+%s")).isSubsetOf("CHANGELOG.md");
 		assertThat(matching(files, GROUP, "(package|import) %s")).isEmpty();
 		this.checkout.succeed(".ci/set-group", old);
 		files.putAll(this.checkout.read("."));

@@ -86,9 +86,9 @@ class PublishScriptTests {
 	void createProject(@TempDir Path directory) throws Exception {
 		this.portal = new MockPortal();
 		this.checkout = new Checkout(directory);
-		this.checkout.environment.putAll(Map.of("PUBLISH_URL", "http://" + this.portal.address() + "/",
-				"PUBLISH_USERNAME", MockPortal.USERNAME, "PUBLISH_PASSWORD", MockPortal.PASSWORD, "PUBLISH_GPG_KEY",
-				plainKey));
+		this.checkout.environment
+			.putAll(Map.of("PUBLISH_URL", "http://" + this.portal.address() + "/", "PUBLISH_USERNAME",
+					MockPortal.USERNAME, "PUBLISH_PASSWORD", MockPortal.PASSWORD, "PUBLISH_GPG_KEY", plainKey));
 		for (String path : List.of("release", "publish", "set-version", "releasing", "application")) {
 			this.checkout.take(".ci/" + path);
 		}
