@@ -23,9 +23,11 @@ import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.internal.view.DeadLetterFilter;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJobs;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.workflow.Workflows;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -164,6 +166,7 @@ class ActionReachIntegrationTests extends AbstractStoreTests {
 	}
 
 	@ParameterizedTest
+	@Tag(Kind.EXHAUSTIVE)
 	@MethodSource("actions")
 	void everyActionObeysEveryCriterion(BulkAction action) {
 		List<Object> before = stateOf(this.his);

@@ -130,6 +130,7 @@ class RecurrenceTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void refusalQuotesOnlyTheEndsOfALongExpression() {
 		assertThatExceptionOfType(InvalidRequestException.class)
 			.isThrownBy(() -> Recurrence.cron("x".repeat(9_000) + " * * * * *"))

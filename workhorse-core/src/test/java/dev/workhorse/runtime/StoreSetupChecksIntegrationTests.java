@@ -18,9 +18,11 @@ import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJobs;
+import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -188,6 +190,7 @@ class StoreSetupChecksIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.EXHAUSTIVE)
 	void webNodeAndWorkersOfDifferentQueuesStartAndRestartWithoutAWarning() {
 		Workhorse web = start((node) -> node.handler(SUBSCRIBER).workerEnabled(false));
 		checkAfter(600, web);

@@ -160,6 +160,7 @@ class AwaitIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.COST)
 	void tenThousandResultsArriveOnAFewThreadsThatInheritNothing() {
 		UUID job = enqueue(1);
 		ThreadLocal<String> user = new InheritableThreadLocal<>();
