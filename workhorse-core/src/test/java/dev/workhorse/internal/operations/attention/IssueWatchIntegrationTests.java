@@ -12,7 +12,6 @@ import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.QueuePart;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.StatementCounter;
 import org.junit.jupiter.api.Tag;
@@ -38,7 +37,7 @@ class IssueWatchIntegrationTests extends AbstractFleetTests {
 	private final IssueWatch second = Internals.of(this.counted).reports().issueWatch();
 
 	@Test
-	@Tag(Kind.COST)
+	@Tag(dev.workhorse.testsupport.Kind.COST)
 	void largeIncidentCostsAnotherNodeThreeStatementsAndStoresNoDataOfJobs() {
 		causeAnIncident();
 		letBothLookAndHalfAMinutePass();
@@ -99,7 +98,7 @@ class IssueWatchIntegrationTests extends AbstractFleetTests {
 	}
 
 	@Test
-	@Tag(Kind.EXHAUSTIVE)
+	@Tag(dev.workhorse.testsupport.Kind.EXHAUSTIVE)
 	void factsAboutOtherIssuesAreNotShared() {
 		causeAnIncident();
 		look(this.first);
