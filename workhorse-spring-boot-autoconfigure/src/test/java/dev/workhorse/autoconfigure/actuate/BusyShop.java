@@ -9,7 +9,6 @@ import java.util.concurrent.CountDownLatch;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Idempotency;
 import dev.workhorse.Queue;
-import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.handler.EventMatch;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
@@ -19,11 +18,9 @@ import dev.workhorse.internal.view.DeadLetterFilter;
 import dev.workhorse.internal.view.OperatorJobs;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.testsupport.Polling;
-import dev.workhorse.testsupport.TestDatabase;
 
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.util.ReflectionTestUtils;
@@ -41,20 +38,6 @@ class BusyShop {
 	private static final int INDEXED = 312;
 
 	private static final CountDownLatch closing = new CountDownLatch(1);
-
-	static ConfigurableApplicationContext start(TestDatabase database, String... properties) {
-		return new SpringApplicationBuilder(BusyShop.class).properties(TestJobStore.properties(database))
-			.properties("server.port=0", "spring.application.name=shop", "spring.profiles.active=production",
-					"spring.main.banner-mode=off", "spring.flyway.enabled=false", "spring.liquibase.enabled=false",
-					"management.endpoints.web.exposure.include=workhorse",
-					"management.endpoint.workhorse.anonymous-access=accept",
-					"management.endpoint.workhorse.access=unrestricted",
-					"management.endpoint.workhorse.show-values=always", "workhorse.worker.name=shop-7f9c",
-					"workhorse.worker.queues.billing.concurrency=4", "workhorse.worker.queues.search.concurrency=10",
-					"workhorse.worker.shutdown-grace=0s")
-			.properties(properties)
-			.run();
-	}
 
 	static void fill(ConfigurableApplicationContext shop) {
 		Queue queue = shop.getBean(Queue.class);

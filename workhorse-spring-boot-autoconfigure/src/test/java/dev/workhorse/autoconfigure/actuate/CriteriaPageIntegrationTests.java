@@ -74,12 +74,11 @@ class CriteriaPageIntegrationTests {
 		Browser browser = page.open("jobs");
 		browser.awaitText("3 jobs found");
 		browser.run("""
-				(async () => {
-				  const load = (name) => import(new URL(name, document.querySelector('script[type=module]').src));
-				  const [{ html, render }, { BulkButton }] = await Promise.all([load('preact.js'), load('bulk.js')]);
+				{
+				  const [{ html, render }, { BulkButton }] = [pageModules['preact.js'], pageModules['bulk.js']];
 				  render(html`<${BulkButton} action="cancel" label="Cancel none…" filter=${{ ids: '' }} />`,
 				    document.body.appendChild(document.createElement('div')));
-				})()""");
+				}""");
 		browser.click("Cancel none…");
 		browser.awaitText("'ids' is empty");
 		browser.click("Go back");

@@ -32,7 +32,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.security.config.Customizer;
@@ -84,13 +83,9 @@ class NamesPageIntegrationTests {
 		database = TestJobStore.migratedDatabase();
 		WorkhorseCustomizer handler = (builder) -> builder.handler(HandlerDefinition.of(AWKWARD, Integer.class,
 				(number, job) -> job.awaitSignal(AWKWARD, Integer.class, Duration.ofDays(1))));
-		shop = new SpringApplicationBuilder((stack == WebApplicationType.SERVLET) ? Servlet.class : Reactive.class)
+		shop = PageApplication.builder((stack == WebApplicationType.SERVLET) ? Servlet.class : Reactive.class, database)
 			.web(stack)
-			.initializers(CachedPageFiles::addTo)
-			.properties(TestJobStore.properties(database))
-			.properties("server.port=0", "spring.main.banner-mode=off", "spring.flyway.enabled=false",
-					"spring.liquibase.enabled=false", "management.endpoints.web.exposure.include=workhorse",
-					"management.endpoint.workhorse.access=unrestricted",
+			.properties("management.endpoint.workhorse.access=unrestricted",
 					"management.endpoint.workhorse.show-values=always",
 					"management.endpoint.workhorse.startable-types=" + AWKWARD)
 			.initializers((context) -> context.getBeanFactory().registerSingleton("handler", handler))
@@ -125,7 +120,7 @@ class NamesPageIntegrationTests {
 		for (String name : List.of("acme/report", "acme~2Freport", "a/100%", "a/;b", "a\\b", ".", "..", "...",
 				" a?b#c+d\t{ü🐴}.json ", "a/\r\n\u2028\u2029", "/".repeat(Bounds.MAX_NAME_BYTES))) {
 			schedules.put(name, "report", 1, Recurrence.cron("0 0 0 29 2 *"));
-			browser.run("import('./workhorse/page/refresh.js').then(({ refresh }) => refresh())");
+			browser.run("pageModules['refresh.js'].refresh()");
 			assertThat(act("Run now")).as(name).startsWith("Requested a run");
 			Polling.await("a run of " + name).until(() -> schedules.find(name).orElseThrow().lastJob() != null);
 			assertThat(act("Remove")).as(name).contains("was removed");
@@ -209,7 +204,7 @@ class NamesPageIntegrationTests {
 	private static void open(String view) throws Exception {
 		browser.open("about:blank");
 		browser.look(1280, 900, false);
-		browser.open(WorkhorsePageIntegrationTests.address(shop, view));
+		browser.open(PageApplication.address(shop, view));
 	}
 
 	/**

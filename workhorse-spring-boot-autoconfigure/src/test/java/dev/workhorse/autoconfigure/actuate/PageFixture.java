@@ -10,7 +10,6 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,17 +41,9 @@ final class PageFixture implements BeforeAllCallback, AfterEachCallback, AfterAl
 		this.browser = Browser.shared();
 		this.browser.takeComplaints();
 		this.database = TestJobStore.migratedDatabase();
-		// Without a main class, Spring Boot would take the test runner's version for the
-		// application's.
-		this.context = new SpringApplicationBuilder(this.application).main(this.application)
-			.initializers(CachedPageFiles::addTo)
-			.properties(TestJobStore.properties(this.database))
-			.properties("server.port=0", "spring.application.name=shop", "spring.main.banner-mode=off",
-					"spring.flyway.enabled=false", "spring.liquibase.enabled=false",
-					"management.endpoints.web.exposure.include=workhorse",
-					"management.endpoint.workhorse.anonymous-access=accept",
-					"management.endpoint.workhorse.access=unrestricted",
-					"management.endpoint.workhorse.show-values=always", "workhorse.worker.shutdown-grace=0s")
+		this.context = PageApplication.builder(this.application, this.database)
+			.properties("management.endpoint.workhorse.access=unrestricted",
+					"management.endpoint.workhorse.show-values=always")
 			.properties(this.properties)
 			.run();
 	}
@@ -97,7 +88,7 @@ final class PageFixture implements BeforeAllCallback, AfterEachCallback, AfterAl
 	Browser open(String view) throws Exception {
 		this.browser.open("about:blank");
 		this.browser.look(1280, 900, false);
-		this.browser.open(WorkhorsePageIntegrationTests.address(this.context, view));
+		this.browser.open(PageApplication.address(this.context, view));
 		return this.browser;
 	}
 

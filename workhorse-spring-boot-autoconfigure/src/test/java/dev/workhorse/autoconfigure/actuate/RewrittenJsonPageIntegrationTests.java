@@ -22,7 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.MethodParameter;
@@ -55,8 +54,7 @@ class RewrittenJsonPageIntegrationTests {
 	@AutoClose
 	private static final TestDatabase database = TestJobStore.migratedDatabase();
 
-	@AutoClose
-	private final Browser browser = new Browser();
+	private final Browser browser = Browser.shared();
 
 	private ConfigurableApplicationContext shop;
 
@@ -64,7 +62,9 @@ class RewrittenJsonPageIntegrationTests {
 	}
 
 	@AfterEach
-	void stop() {
+	void stop() throws Exception {
+		this.browser.open("about:blank");
+		this.browser.takeComplaints();
 		this.shop.close();
 	}
 
@@ -96,17 +96,17 @@ class RewrittenJsonPageIntegrationTests {
 
 	private String open(String view, String expected) throws Exception {
 		this.browser.open("about:blank");
-		this.browser.open(WorkhorsePageIntegrationTests.address(this.shop, view));
+		this.browser.look(1280, 900, false);
+		this.browser.open(PageApplication.address(this.shop, view));
 		// Browser.awaitText would fail on the script's error in the console.
 		return Polling.await("'%s' in the view '%s'".formatted(expected, view))
 			.until(this.browser::text, (text) -> text.contains(expected));
 	}
 
 	private void start(Class<?> setup, String... properties) {
-		this.shop = new SpringApplicationBuilder(WebNode.class, setup).properties(TestJobStore.properties(database))
-			.properties("server.port=0", "spring.main.banner-mode=off", "spring.flyway.enabled=false",
-					"spring.liquibase.enabled=false", "management.endpoints.web.exposure.include=workhorse",
-					"management.endpoint.workhorse.anonymous-access=accept", "workhorse.worker.enabled=false")
+		this.shop = PageApplication.builder(WebNode.class, database)
+			.sources(setup)
+			.properties("workhorse.worker.enabled=false")
 			.properties(properties)
 			.run();
 		this.shop.getBean(Queue.class).enqueue("mail", "later", EnqueueOptions.defaults().delay(Duration.ofDays(1)));

@@ -17,6 +17,7 @@ import dev.workhorse.operations.TimelineEntry;
 import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -64,6 +65,12 @@ class SecuredPageIntegrationTests {
 	@AutoClose
 	private static final TestDatabase database = TestJobStore.migratedDatabase();
 
+	@AfterEach
+	void leaveThePage() throws Exception {
+		Browser.shared().open("about:blank");
+		Browser.shared().takeComplaints();
+	}
+
 	static Stream<Arguments> applications() {
 		return Stream.of(Arguments.of(Servlet.class, "server.servlet.context-path=/shop"),
 				Arguments.of(SinglePage.class, "management.server.port=0"),
@@ -73,8 +80,10 @@ class SecuredPageIntegrationTests {
 	@ParameterizedTest
 	@MethodSource("applications")
 	void linkSurvivesTheLoginAndOnlyOperatorsAct(Class<?> application, String place) throws Exception {
-		try (ConfigurableApplicationContext shop = start(application, place, database);
-				Browser browser = new Browser()) {
+		Browser browser = Browser.shared();
+		browser.look(1280, 900, false);
+		browser.endSession();
+		try (ConfigurableApplicationContext shop = start(application, place)) {
 			UUID job = shop.getBean(Queue.class)
 				.enqueue("later", 1,
 						EnqueueOptions.idempotency(Idempotency.key("größe+" + place)).concurrencyKey("acme"));
@@ -102,23 +111,21 @@ class SecuredPageIntegrationTests {
 			startNewJobSinceMaskedOneCannotBeCopied(browser, shop.getBean(Jobs.class));
 			browser.open(readersPage + "#/jobs");
 			assertThat(browser.awaitText("You have read-only access")).doesNotContain("New job…");
+
+			assertThatAnEndedSessionIsNoMissingRole(browser, shop);
 			assertThat(browser.takeComplaints())
 				.filteredOn((complaint) -> complaint.contains("Content Security Policy"))
 				.isEmpty();
 		}
 	}
 
-	@ParameterizedTest
-	@MethodSource("applications")
-	void tokenOfAnEndedSessionIsToldApartFromAMissingRole(Class<?> application, String place) throws Exception {
-		try (TestDatabase own = TestJobStore.migratedDatabase();
-				ConfigurableApplicationContext shop = start(application, place, own);
-				Browser browser = new Browser()) {
-			UUID job = shop.getBean(Queue.class).enqueue("later", 1);
-			signIn(browser, address(shop) + "?job=" + job, "grace");
-			assertThat(StaleToken.cancel(browser)).contains("You are signed out.");
-			assertThat(shop.getBean(Jobs.class).timeline(job)).extracting(TimelineEntry::by).containsOnlyNulls();
-		}
+	private static void assertThatAnEndedSessionIsNoMissingRole(Browser browser, ConfigurableApplicationContext shop)
+			throws Exception {
+		UUID job = shop.getBean(Queue.class).enqueue("later", 1);
+		browser.open(address(shop) + "?job=" + job);
+
+		assertThat(StaleToken.cancel(browser)).contains("You are signed out.");
+		assertThat(shop.getBean(Jobs.class).timeline(job)).extracting(TimelineEntry::by).containsOnlyNulls();
 	}
 
 	private static void pauseAndResumeMaskedKey(Browser browser, Jobs jobs) throws Exception {
@@ -163,10 +170,10 @@ class SecuredPageIntegrationTests {
 		return "http://localhost:" + port + prefix + "/manage/ops/jobs";
 	}
 
-	private static ConfigurableApplicationContext start(Class<?> application, String place, TestDatabase store) {
+	private static ConfigurableApplicationContext start(Class<?> application, String place) {
 		return new SpringApplicationBuilder(application)
 			.web((application == Reactive.class) ? WebApplicationType.REACTIVE : WebApplicationType.SERVLET)
-			.properties(TestJobStore.dataSourceProperties(store))
+			.properties(TestJobStore.dataSourceProperties(database))
 			.properties("server.port=0", "spring.main.banner-mode=off", "spring.flyway.enabled=false",
 					"spring.liquibase.enabled=false", "workhorse.worker.enabled=false",
 					"management.endpoints.web.exposure.include=workhorse", "management.endpoints.web.base-path=/manage",

@@ -7,6 +7,8 @@ import dev.workhorse.testsupport.Browser;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +32,19 @@ class TokenLoginPageIntegrationTests {
 
 	private static final String SIGNED_OUT = "You are signed out.";
 
+	@AutoClose
+	private static TokenShop withLogin;
+
+	@AutoClose
+	private static TokenShop withForwardedPort;
+
 	private Browser browser;
+
+	@BeforeAll
+	static void startTheShops() throws Exception {
+		withLogin = TokenShop.withLogin();
+		withForwardedPort = TokenShop.withForwardedPort();
+	}
 
 	@BeforeEach
 	void openBrowser() throws Exception {
@@ -47,31 +61,29 @@ class TokenLoginPageIntegrationTests {
 
 	@Test
 	void supportLooksAndAnOperatorActsAfterTheSessionHasEnded() throws Exception {
-		try (TokenShop shop = TokenShop.withLogin()) {
-			UUID job = shop.enqueue();
-			this.browser.open(shop.page() + "?job=" + job);
-			this.browser.click("sam");
-			assertThat(this.browser.awaitText("What happened")).contains("You have read-only access")
-				.doesNotContain("Cancel…");
+		UUID job = withLogin.enqueue();
+		this.browser.open(withLogin.page() + "?job=" + job);
+		this.browser.click("sam");
+		assertThat(this.browser.awaitText("What happened")).contains("You have read-only access")
+			.doesNotContain("Cancel…");
 
-			this.browser.endSession();
-			this.browser.awaitText(SIGNED_OUT);
-			this.browser.assertAccessible();
-			this.browser.screenshot("signed-out-1280");
-			this.browser.look(390, 900, true);
-			this.browser.screenshot("signed-out-390");
-			this.browser.look(1280, 900, false);
-			this.browser.click("Sign in");
-			this.browser.click("grace");
+		this.browser.endSession();
+		this.browser.awaitText(SIGNED_OUT);
+		this.browser.assertAccessible();
+		this.browser.screenshot("signed-out-1280");
+		this.browser.look(390, 900, true);
+		this.browser.screenshot("signed-out-390");
+		this.browser.look(1280, 900, false);
+		this.browser.click("Sign in");
+		this.browser.click("grace");
 
-			this.browser.click("Cancel…");
-			assertThat(this.browser.awaitText("Recorded in the timeline as grace")).doesNotContain("Your name");
-			this.browser.confirm("Cancel the job", "ordered twice");
-			this.browser.awaitText("The job was cancelled.");
-			this.browser.awaitText("by grace: ordered twice");
-			this.browser.screenshot("signed-in-1280");
-			assertThat(shop.actor(job)).isEqualTo("grace");
-		}
+		this.browser.click("Cancel…");
+		assertThat(this.browser.awaitText("Recorded in the timeline as grace")).doesNotContain("Your name");
+		this.browser.confirm("Cancel the job", "ordered twice");
+		this.browser.awaitText("The job was cancelled.");
+		this.browser.awaitText("by grace: ordered twice");
+		this.browser.screenshot("signed-in-1280");
+		assertThat(withLogin.actor(job)).isEqualTo("grace");
 	}
 
 	@Test
@@ -111,9 +123,7 @@ class TokenLoginPageIntegrationTests {
 
 	@Test
 	void tokenOfAnEndedSessionIsToldApartFromAMissingRole() throws Exception {
-		try (TokenShop shop = TokenShop.withLogin()) {
-			cancelWithAStaleToken(shop);
-		}
+		cancelWithAStaleToken(withLogin);
 	}
 
 	@Test
@@ -133,51 +143,45 @@ class TokenLoginPageIntegrationTests {
 
 	@Test
 	void missingRoleIsNamedEvenIfAnOutageFollows() throws Exception {
-		try (TokenShop shop = TokenShop.withLogin()) {
-			this.browser.open(shop.page() + "?job=" + shop.enqueue());
-			this.browser.click("sam");
-			this.browser.awaitText("You have read-only access");
-			assertThat(this.browser
-				.run("""
-						{
-						  const send = window.fetch;
-						  window.fetch = (url, options) => {
-						    if (options.method === 'POST') {
-						      window.fetch = () => Promise.reject(new TypeError('Failed to fetch'));
-						    }
-						    return send(url, options);
-						  };
-						}
-						import('%s/page/api.js').then((api) => api.post('page/access', {})).catch((error) => error.message)"""
-					.formatted(shop.page()))
-				.asText()).isEqualTo("You are not allowed to do this.");
-		}
+		this.browser.open(withLogin.page() + "?job=" + withLogin.enqueue());
+		this.browser.click("sam");
+		this.browser.awaitText("You have read-only access");
+		assertThat(this.browser
+			.run("""
+					{
+					  const send = window.fetch;
+					  window.fetch = (url, options) => {
+					    if (options.method === 'POST') {
+					      window.fetch = () => Promise.reject(new TypeError('Failed to fetch'));
+					    }
+					    return send(url, options);
+					  };
+					}
+					import('%s/page/api.js').then((api) => api.post('page/access', {})).catch((error) => error.message)"""
+				.formatted(withLogin.page()))
+			.asText()).isEqualTo("You are not allowed to do this.");
 	}
 
 	@Test
 	void forwardedPortAsksForAName() throws Exception {
-		try (TokenShop shop = TokenShop.withForwardedPort()) {
-			UUID job = shop.enqueue();
-			this.browser.open(shop.page() + "?job=" + job);
-			this.browser.click("Cancel…");
-			this.browser.fill("Your name", "ada");
-			this.browser.screenshot("forwarded-1280");
-			this.browser.confirm("Cancel the job", "ordered twice");
-			this.browser.awaitText("The job was cancelled.");
-			assertThat(shop.actor(job)).isEqualTo("ada");
-		}
+		UUID job = withForwardedPort.enqueue();
+		this.browser.open(withForwardedPort.page() + "?job=" + job);
+		this.browser.click("Cancel…");
+		this.browser.fill("Your name", "ada");
+		this.browser.screenshot("forwarded-1280");
+		this.browser.confirm("Cancel the job", "ordered twice");
+		this.browser.awaitText("The job was cancelled.");
+		assertThat(withForwardedPort.actor(job)).isEqualTo("ada");
 	}
 
 	@Test
 	void actionBesideTheDialogsOwnRequestWorksWithoutASession() throws Exception {
-		try (TokenShop shop = TokenShop.withForwardedPort()) {
-			this.browser.open(shop.page() + "?job=" + shop.enqueue());
-			this.browser.awaitText("What happened");
-			cancelBeforeAnyTokenArrives(shop);
+		this.browser.open(withForwardedPort.page() + "?job=" + withForwardedPort.enqueue());
+		this.browser.awaitText("What happened");
+		cancelBeforeAnyTokenArrives(withForwardedPort);
 
-			this.browser.endSession();
-			cancelBeforeAnyTokenArrives(shop);
-		}
+		this.browser.endSession();
+		cancelBeforeAnyTokenArrives(withForwardedPort);
 	}
 
 	private void cancelBeforeAnyTokenArrives(TokenShop shop) throws Exception {
