@@ -48,8 +48,9 @@ class NodesPageIntegrationTests {
 	@Test
 	void nodesWithOtherRetentionsAreOnlyListed() {
 		this.webNode.withPropertyValues("workhorse.retention.failed=7d")
-			.run((context) -> assertThat(page.open("nodes").awaitText("web-1")).doesNotContain("disagree", "baggage",
-					"anonymous-access' is ignored"));
+			.run((context) -> assertThat(page.open("nodes").awaitText("web-1"))
+				.contains("web-1\tno worker\t0\t", "worker-1\truns jobs\t0\t")
+				.doesNotContain("dropped-context"));
 	}
 
 	@SpringBootConfiguration(proxyBeanMethods = false)

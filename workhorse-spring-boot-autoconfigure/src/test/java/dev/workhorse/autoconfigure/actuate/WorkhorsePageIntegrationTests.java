@@ -219,7 +219,7 @@ class WorkhorsePageIntegrationTests {
 			.run()) {
 			this.browser.open(PageApplication.address(readOnly, "failed"));
 			assertThat(this.browser.awaitText("PermanentFailureException")).contains("management.endpoint.workhorse.access")
-				.doesNotContain("Run 1 again", "limit exceeded");
+				.doesNotContain("again…", "Dismiss…", "limit exceeded");
 			this.browser.open(PageApplication.address(readOnly, "keys"));
 			this.browser.awaitText("Look up");
 			this.browser.type("key", "unknown");
