@@ -24,23 +24,23 @@ final class IssueEntries {
 	}
 
 	/**
-	 * Wait for an issue, open the overview, and return the step that it shows unfolded.
+	 * Wait for an issue with a next step, without looking at the page.
 	 */
-	String read(String kind, NextStep step, Object... arguments) throws Exception {
+	Finding await(String kind, NextStep step, Object... arguments) {
 		Predicate<Finding> expected = (finding) -> finding.issue().kind().equals(kind)
 				&& finding.issue().nextStep().endsWith(step.text(arguments));
 		List<Finding> findings = Polling.await("the issue with " + step)
 			.until(() -> Internals.of(this.page.bean(Workhorse.class)).reports().issues().find().items(),
 					(found) -> found.stream().anyMatch(expected));
+		return findings.stream().filter(expected).findFirst().orElseThrow();
+	}
+
+	/**
+	 * Wait for an issue, open the overview, and return the step that it shows unfolded.
+	 */
+	String read(String kind, NextStep step, Object... arguments) throws Exception {
 		// The page shows only the end of a job's id.
-		this.step = findings.stream()
-			.filter(expected)
-			.findFirst()
-			.orElseThrow()
-			.advice()
-			.step()
-			.replaceAll("(?<= )\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-", "");
-		this.page.open("overview").awaitText(this.step);
+		read(await(kind, step, arguments).advice().step().replaceAll("(?<= )\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-", ""));
 		return this.step;
 	}
 

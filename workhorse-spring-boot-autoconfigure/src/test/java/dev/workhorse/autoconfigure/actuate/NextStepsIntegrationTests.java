@@ -50,8 +50,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Causes each kind of trouble, reads its next step on a web node's page, and does only
- * what it says. Then each mail must have been sent once, and no issue may be left.
+ * Causes each kind of trouble, and does only what its next step says. Then each mail must
+ * have been sent once, and no issue may be left. A test reads the step on a web node's
+ * page, unless it presses no button and another test shows the same kind of row.
  */
 @Tag(Kind.BROWSER)
 class NextStepsIntegrationTests {
@@ -181,22 +182,22 @@ class NextStepsIntegrationTests {
 	}
 
 	@Test
-	void postponedJobsRunOnceTheProviderTakesThem() throws Exception {
+	void postponedJobsRunOnceTheProviderTakesThem() {
 		this.provider = this::refuse;
 		deploy();
 		String[] all = sendTen();
-		read("retrying", NextStep.POSTPONED);
+		this.issues.await("retrying", NextStep.POSTPONED);
 		repair();
 		this.workers.pass(HOUR.multipliedBy(2));
 		assertSent(all);
 	}
 
 	@Test
-	void jobsThatPollRaiseNoIssueOnceTheySleep() throws Exception {
+	void jobsThatPollRaiseNoIssueOnceTheySleep() {
 		this.provider = this::refuse;
 		deploy();
 		String[] all = sendTen();
-		read("retrying", NextStep.POSTPONED);
+		this.issues.await("retrying", NextStep.POSTPONED);
 		letTheJobsSleep();
 		assertSent(all);
 	}
@@ -213,10 +214,10 @@ class NextStepsIntegrationTests {
 	}
 
 	@Test
-	void keyThatPollsRaisesNoIssueOnceItsJobSleeps() throws Exception {
+	void keyThatPollsRaisesNoIssueOnceItsJobSleeps() {
 		deploy();
 		sendFourVersions(this::refuse);
-		read("failing", NextStep.POSTPONED);
+		this.issues.await("failing", NextStep.POSTPONED);
 		letTheJobsSleep();
 		assertSent("v4");
 	}
@@ -238,10 +239,10 @@ class NextStepsIntegrationTests {
 	}
 
 	@Test
-	void stuckWorkflowGoesOnWhenItsRetryingJobIsRepaired() throws Exception {
+	void stuckWorkflowGoesOnWhenItsRetryingJobIsRepaired() {
 		deploy();
 		send("report", OPTIONS.after(send("ada", OPTIONS)));
-		read("stuck-workflows", NextStep.STUCK_WORKFLOWS);
+		this.issues.await("stuck-workflows", NextStep.STUCK_WORKFLOWS);
 		repair();
 		this.workers.pass(DAY);
 		assertSent("ada", "report");
@@ -296,7 +297,7 @@ class NextStepsIntegrationTests {
 		send("ada", OPTIONS);
 		send("bob", OPTIONS.delay(MINUTE));
 		this.workers.pass(HOUR);
-		read("unhandled", NextStep.NO_WORKER);
+		this.issues.await("unhandled", NextStep.NO_WORKER);
 		read("stalled", NextStep.NO_WORKER);
 		deploy("workhorse.worker.enabled=true");
 		assertSent("ada", "bob");
@@ -324,7 +325,7 @@ class NextStepsIntegrationTests {
 		repair();
 		this.workers.deploy(List.of(mail("invoice")));
 		send("ada", OPTIONS);
-		read("unhandled", NextStep.NO_HANDLER);
+		this.issues.await("unhandled", NextStep.NO_HANDLER);
 		deploy();
 		assertSent("ada");
 
@@ -336,21 +337,21 @@ class NextStepsIntegrationTests {
 	}
 
 	@Test
-	void misspeltTypeGetsAHandler() throws Exception {
+	void misspeltTypeGetsAHandler() {
 		repair();
 		deploy();
 		this.queue.enqueue("mails", "ada");
-		read("unhandled", NextStep.MISSPELT_TYPE, "mail");
+		this.issues.await("unhandled", NextStep.MISSPELT_TYPE, "mail");
 		this.workers.deploy(List.of(this.mail, mail("mails")));
 		assertSent("ada");
 	}
 
 	@Test
-	void queueThatAllNodesIgnoreGetsAConcurrency() throws Exception {
+	void queueThatAllNodesIgnoreGetsAConcurrency() {
 		repair();
 		deploy("workhorse.worker.queues.newsletters.concurrency=0");
 		send("ada", OPTIONS.queue("newsletters"));
-		read("unhandled", NextStep.MOVABLE_UNSERVED, "newsletters");
+		this.issues.await("unhandled", NextStep.MOVABLE_UNSERVED, "newsletters");
 		deploy("workhorse.worker.queues[newsletters].concurrency=1");
 		assertSent("ada");
 	}
@@ -367,11 +368,11 @@ class NextStepsIntegrationTests {
 	}
 
 	@Test
-	void misspeltQueueGetsAConcurrency() throws Exception {
+	void misspeltQueueGetsAConcurrency() {
 		repair();
 		deploy();
 		send("ada", OPTIONS.queue("defaults"));
-		read("unhandled", NextStep.MISSPELT_QUEUE, "defaults", "default");
+		this.issues.await("unhandled", NextStep.MISSPELT_QUEUE, "defaults", "default");
 		deploy("workhorse.worker.queues[defaults].concurrency=1");
 		assertSent("ada");
 	}
@@ -383,7 +384,7 @@ class NextStepsIntegrationTests {
 		send("ada", OPTIONS.delay(HOUR));
 		try (Connection forgotten = lock("job_run")) {
 			this.workers.pass(DAY);
-			read("stalled", NextStep.STALLED);
+			this.issues.await("stalled", NextStep.STALLED);
 			end(forgotten);
 			assertSent("ada");
 		}
@@ -404,7 +405,7 @@ class NextStepsIntegrationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "stalled, STALLED, ready", "late, STALLED, running" })
-	void jobRunsWhenTheErrorOfAFailingLoopIsRepaired(String kind, NextStep step, String refusedState) throws Exception {
+	void jobRunsWhenTheErrorOfAFailingLoopIsRepaired(String kind, NextStep step, String refusedState) {
 		repair();
 		deploy();
 		send("ada", OPTIONS.delay(HOUR));
@@ -412,7 +413,7 @@ class NextStepsIntegrationTests {
 			.formatted(refusedState));
 		try {
 			this.workers.pass(DAY);
-			read(kind, step);
+			this.issues.await(kind, step);
 			this.workers.awaitFailingLoop("foreign_rule");
 		}
 		finally {
@@ -422,9 +423,9 @@ class NextStepsIntegrationTests {
 	}
 
 	@Test
-	void lateQueueGetsAnotherNode() throws Exception {
+	void lateQueueGetsAnotherNode() {
 		fallBehind("concurrency=1");
-		read("late", NextStep.LATE);
+		this.issues.await("late", NextStep.LATE);
 		this.workers.add(List.of(this.mail));
 		assertSentBesideTheSlowMail();
 	}
@@ -458,7 +459,7 @@ class NextStepsIntegrationTests {
 	}
 
 	@Test
-	void jobThatWaitsForOneBehindItEndsWithoutTheOrder() throws Exception {
+	void jobThatWaitsForOneBehindItEndsWithoutTheOrder() {
 		this.provider = () -> page.bean(Conductor.class).emit("mail.sent", "ada");
 		HandlerDefinition order = HandlerDefinition.of("order", String.class,
 				(name, job) -> this.sent.add(name + job.awaitEvent("mail", EventMatch.of("mail.sent"), String.class)));
@@ -466,7 +467,7 @@ class NextStepsIntegrationTests {
 		UUID first = await(this.queue.enqueue("order", "order of ", KEYED), JobState.WAITING);
 		send("ada", KEYED);
 		this.workers.pass(MINUTE);
-		read("late", NextStep.ORDERED, first);
+		this.issues.await("late", NextStep.ORDERED, first);
 		this.workers.deploy(List.of(this.mail, order));
 		assertSent("ada", "order of ada");
 	}
@@ -521,11 +522,11 @@ class NextStepsIntegrationTests {
 	}
 
 	@Test
-	void overdueScheduleGetsAWorker() throws Exception {
+	void overdueScheduleGetsAWorker() {
 		repair();
 		schedule(Recurrence.every(DAY));
 		this.workers.pass(DAY.plus(HOUR));
-		read("recurring", NextStep.SCHEDULE_OVERDUE);
+		this.issues.await("recurring", NextStep.SCHEDULE_OVERDUE);
 		deploy();
 		assertSent("team");
 	}
@@ -537,14 +538,14 @@ class NextStepsIntegrationTests {
 		schedule(Recurrence.every(DAY));
 		try (Connection forgotten = lock("recurring_job")) {
 			this.workers.pass(DAY.plus(HOUR));
-			read("recurring", NextStep.SCHEDULE_OVERDUE);
+			this.issues.await("recurring", NextStep.SCHEDULE_OVERDUE);
 			end(forgotten);
 			assertSent("team");
 		}
 	}
 
 	@Test
-	void overdueScheduleRunsWhenTheErrorOfAFailingLoopIsRepaired() throws Exception {
+	void overdueScheduleRunsWhenTheErrorOfAFailingLoopIsRepaired() {
 		repair();
 		deploy();
 		schedule(Recurrence.every(DAY));
@@ -552,7 +553,7 @@ class NextStepsIntegrationTests {
 			.execute("alter table workhorse.recurring_job add constraint foreign_rule check (last_job_id is null)");
 		try {
 			this.workers.pass(DAY.plus(HOUR));
-			read("recurring", NextStep.SCHEDULE_OVERDUE);
+			this.issues.await("recurring", NextStep.SCHEDULE_OVERDUE);
 			this.workers.awaitFailingLoop("foreign_rule");
 		}
 		finally {
@@ -567,7 +568,7 @@ class NextStepsIntegrationTests {
 		this.workers.deploy(List.of(mail("invoice")));
 		schedule(Recurrence.every(DAY).catchUp(false));
 		this.workers.pass(DAY.plus(HOUR));
-		read("recurring", NextStep.SCHEDULE_UNATTENDED);
+		this.issues.await("recurring", NextStep.SCHEDULE_UNATTENDED);
 		deploy();
 		passUntilTheNextRun();
 		assertSent("team");
