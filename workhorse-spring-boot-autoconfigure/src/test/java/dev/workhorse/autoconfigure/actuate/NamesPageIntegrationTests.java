@@ -117,6 +117,7 @@ class NamesPageIntegrationTests {
 	void scheduleRunsNowAndIsRemoved() throws Exception {
 		RecurringJobs schedules = shop.getBean(RecurringJobs.class);
 		open("recurring");
+		browser.awaitText("No recurring jobs");
 		for (String name : List.of("acme/report", "acme~2Freport", "a/100%", "a/;b", "a\\b", ".", "..", "...",
 				" a?b#c+d\t{ü🐴}.json ", "a/\r\n\u2028\u2029", "/".repeat(Bounds.MAX_NAME_BYTES))) {
 			schedules.put(name, "report", 1, Recurrence.cron("0 0 0 29 2 *"));

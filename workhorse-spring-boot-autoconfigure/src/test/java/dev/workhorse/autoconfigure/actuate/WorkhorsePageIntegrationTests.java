@@ -149,7 +149,9 @@ class WorkhorsePageIntegrationTests {
 		for (String view : new String[] { "", "queues", "jobs", "failed", "recurring", "keys", "nodes",
 				"job/" + failed }) {
 			page.open(view);
-			this.browser.awaitText(HOSTILE);
+			// The list of a node's types is folded, and so no part of the visible text.
+			Polling.await("the text in the view '" + view + "'")
+				.until(() -> this.browser.run("document.body?.textContent").asText().contains(HOSTILE));
 			assertThat(this.browser.run("document.querySelectorAll('img, script:not([src])').length").asInt()).isZero();
 			assertThat(this.browser.run("typeof window.hacked").asText()).isEqualTo("undefined");
 		}
