@@ -78,7 +78,8 @@ class OverviewIntegrationTests {
 
 	private void awaitBadge(String count) {
 		Polling.await("the count of failed jobs in the menu")
-			.until(() -> this.browser.run("document.querySelector('nav b')?.textContent ?? 'none'").asText(), count::equals);
+			.until(() -> this.browser.run("document.querySelector('nav b')?.textContent ?? 'none'").asText(),
+					count::equals);
 	}
 
 }

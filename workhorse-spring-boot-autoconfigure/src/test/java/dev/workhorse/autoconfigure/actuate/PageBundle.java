@@ -53,8 +53,8 @@ final class PageBundle {
 			.map((found) -> (found.group(1) != null) ? found.group(1) : found.group(2))
 			.filter((names) -> !names.isEmpty())
 			.collect(Collectors.joining(", "));
-		this.functions.put(module,
-				"pageModules['" + module + "'] = await (async () => {\n" + body + "\nreturn { " + exports + " };\n})();");
+		this.functions.put(module, "pageModules['" + module + "'] = await (async () => {\n" + body + "\nreturn { "
+				+ exports + " };\n})();");
 	}
 
 	private static String asDeclaration(MatchResult imported) {

@@ -182,8 +182,8 @@ class WorkhorsePageIntegrationTests {
 				Recurrence.every(Duration.ofDays(5)).from(start).until(start.plus(Duration.ofDays(30))));
 		try {
 			page.open("recurring");
-			assertThat(this.browser.awaitText("after this run")).contains("1m30s after each run", "every 5d", "Jan 2020",
-					"ended");
+			assertThat(this.browser.awaitText("after this run")).contains("1m30s after each run", "every 5d",
+					"Jan 2020", "ended");
 			this.browser.screenshot("recurring-delay-start-end");
 		}
 		finally {
@@ -220,7 +220,8 @@ class WorkhorsePageIntegrationTests {
 			.properties("workhorse.worker.enabled=false")
 			.run()) {
 			this.browser.open(PageApplication.address(readOnly, "failed"));
-			assertThat(this.browser.awaitText("PermanentFailureException")).contains("management.endpoint.workhorse.access")
+			assertThat(this.browser.awaitText("PermanentFailureException"))
+				.contains("management.endpoint.workhorse.access")
 				.doesNotContain("again…", "Dismiss…", "limit exceeded");
 			this.browser.open(PageApplication.address(readOnly, "keys"));
 			this.browser.awaitText("Look up");
