@@ -65,6 +65,7 @@ import dev.workhorse.runtime.StoreStatus;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.OnEachLiquibase;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TcpProxy;
 import org.junit.jupiter.api.AfterEach;
@@ -423,6 +424,7 @@ class SeveralStoresIntegrationTests {
 
 	@Test
 	@Tag(Kind.SCHEMA)
+	@OnEachLiquibase
 	void upgradeOfASharedSchemaLeavesTheApplicationsTablesAlone() throws Exception {
 		String version1 = new ClassPathResource("dev/workhorse/db/changelog.sql")
 			.getContentAsString(StandardCharsets.UTF_8);

@@ -6,6 +6,7 @@ import java.util.UUID;
 
 import dev.workhorse.Queue;
 import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.OnEachLiquibase;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -54,6 +55,7 @@ class SchemaOrderIntegrationTests {
 	}
 
 	@Test
+	@OnEachLiquibase
 	void applicationsLiquibaseRunsBeforeAndKeepsItsOwnHistory() {
 		application().withConfiguration(AutoConfigurations.of(LiquibaseAutoConfiguration.class))
 			.withPropertyValues("spring.liquibase.change-log=classpath:app/liquibase/changelog.sql")

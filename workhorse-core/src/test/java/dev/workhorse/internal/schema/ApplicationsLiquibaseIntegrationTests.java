@@ -11,6 +11,7 @@ import java.util.concurrent.FutureTask;
 
 import dev.workhorse.testsupport.ChildJvm;
 import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.OnEachLiquibase;
 import dev.workhorse.testsupport.Race;
 import dev.workhorse.testsupport.TestDatabase;
 import liquibase.Contexts;
@@ -38,6 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The application's Liquibase and ours do not notice each other.
  */
 @Tag(Kind.SCHEMA)
+@OnEachLiquibase
 class ApplicationsLiquibaseIntegrationTests {
 
 	@AutoClose
@@ -123,7 +125,7 @@ class ApplicationsLiquibaseIntegrationTests {
 					"md5sum", "9:bcdfe40f74b2569b04f7f648e2de5e33"));
 	}
 
-	// .ci/run sets the property to run the schema's tests on Liquibase 5
+	// .ci/run sets the property to repeat these tests on Liquibase 5
 	@Test
 	void migrationRunsOnTheVersionThatTheBuildAsksFor() {
 		migrate("workhorse", JobSchema.VERSION);

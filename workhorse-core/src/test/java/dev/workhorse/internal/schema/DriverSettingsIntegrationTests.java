@@ -19,6 +19,7 @@ import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.OnEachLiquibase;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
@@ -40,6 +41,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * schema, runs jobs and upgrades the schema.
  */
 @Tag(Kind.SCHEMA)
+@OnEachLiquibase
 class DriverSettingsIntegrationTests {
 
 	@AutoClose

@@ -10,6 +10,7 @@ import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.OnEachLiquibase;
 import dev.workhorse.testsupport.PausingPool;
 import dev.workhorse.testsupport.PausingPool.Notice;
 import dev.workhorse.testsupport.Polling;
@@ -31,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * server finishes only after the next node has begun.
  */
 @Tag(Kind.SCHEMA)
+@OnEachLiquibase
 class KilledUpgradeIntegrationTests {
 
 	private static final int NEXT = JobSchema.VERSION + 1;

@@ -9,6 +9,7 @@ import dev.workhorse.InvalidRequestException;
 import dev.workhorse.runtime.SchemaSql;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.OnEachLiquibase;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -28,6 +29,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * A migration works under unusual settings, or its failure names the real cause.
  */
 @Tag(Kind.SCHEMA)
+@OnEachLiquibase
 class MigrationAdviceIntegrationTests {
 
 	private static final int NEXT = JobSchema.VERSION + 1;

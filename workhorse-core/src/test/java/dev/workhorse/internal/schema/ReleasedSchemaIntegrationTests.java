@@ -21,6 +21,7 @@ import dev.workhorse.runtime.SchemaMode;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.DatabaseClock;
 import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.OnEachLiquibase;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
 import dev.workhorse.testsupport.TestDatabase;
@@ -51,6 +52,7 @@ class ReleasedSchemaIntegrationTests {
 
 	@ParameterizedTest
 	@EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "VERSION_\\d+")
+	@OnEachLiquibase
 	void nodesThatStartTogetherUpgradeToTheSchemaOfAFirstStart(ReleasedDump dump) throws Exception {
 		restore(dump);
 		DataSource pool = this.database

@@ -15,6 +15,7 @@ import dev.workhorse.InvalidRequestException;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.ChildJvm;
 import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.OnEachLiquibase;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
 import dev.workhorse.testsupport.TestDatabase;
@@ -33,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Bringing the schema up to date, also at once and after a crash (H9).
  */
 @Tag(Kind.SCHEMA)
+@OnEachLiquibase
 class SchemaMigrationIntegrationTests {
 
 	@AutoClose

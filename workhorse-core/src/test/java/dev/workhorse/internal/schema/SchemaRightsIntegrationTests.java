@@ -12,6 +12,7 @@ import dev.workhorse.internal.key.KeySecretException;
 import dev.workhorse.runtime.SchemaMode;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.OnEachLiquibase;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
@@ -30,6 +31,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Checking the schema instead of changing it, and users with few rights.
  */
 @Tag(Kind.SCHEMA)
+@OnEachLiquibase
 class SchemaRightsIntegrationTests {
 
 	private final TestDatabase database = TestDatabase.create("core",

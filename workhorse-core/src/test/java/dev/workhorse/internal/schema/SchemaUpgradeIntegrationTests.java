@@ -19,6 +19,7 @@ import dev.workhorse.runtime.SchemaMode;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.ChildJvm;
 import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.OnEachLiquibase;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
 import dev.workhorse.testsupport.TestDatabase;
@@ -34,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Upgrades a schema that is in use to the next version, which only tests have.
  */
 @Tag(Kind.SCHEMA)
+@OnEachLiquibase
 class SchemaUpgradeIntegrationTests {
 
 	private static final int NEXT = JobSchema.VERSION + 1;

@@ -7,6 +7,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.OnEachLiquibase;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * PostgreSQL, as some do to move the time in tests.
  */
 @Tag(Kind.SCHEMA)
+@OnEachLiquibase
 class SearchPathIntegrationTests {
 
 	private static final String STRANGER = """
