@@ -2,6 +2,8 @@ package dev.workhorse.testsupport;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -24,6 +26,8 @@ public final class KindTimer implements TestExecutionListener {
 
 	private final Path directory;
 
+	private final Map<String, String> kindsById = new HashMap<>();
+
 	private @Nullable Running running;
 
 	private long startNanos;
@@ -40,7 +44,10 @@ public final class KindTimer implements TestExecutionListener {
 	public synchronized void executionStarted(TestIdentifier test) {
 		// engines have no parent and no tags
 		if (test.getParentId().isPresent()) {
-			String kind = test.getTags().stream().map(TestTag::getName).sorted().findFirst().orElse(UNTAGGED);
+			// The invocations of a parameterized class lack the tags of that class.
+			String inherited = this.kindsById.getOrDefault(test.getParentId().get(), UNTAGGED);
+			String kind = test.getTags().stream().map(TestTag::getName).sorted().findFirst().orElse(inherited);
+			this.kindsById.put(test.getUniqueId(), kind);
 			switchTo(new Running(kind, test.getUniqueIdObject().getSegments().get(1).getValue()));
 		}
 	}

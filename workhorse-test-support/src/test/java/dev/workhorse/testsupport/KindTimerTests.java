@@ -9,6 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -26,14 +28,14 @@ class KindTimerTests {
 
 	@Test
 	void eachKindOfAClassIsRecorded() throws IOException {
-		LauncherFactory.create(LauncherConfig.builder().enableTestExecutionListenerAutoRegistration(false).build())
-			.execute(LauncherDiscoveryRequestBuilder.request()
-				.selectors(DiscoverySelectors.selectClass(Sample.class))
-				.build(), new KindTimer(reports("core")));
-		assertThat(BuildSummary.readTimes(this.root, Instant.EPOCH))
-			.allMatch((time) -> time.testClass().equals(Sample.class.getName()))
+		assertThat(run(Sample.class)).allMatch((time) -> time.testClass().equals(Sample.class.getName()))
 			.map(KindTime::kind)
 			.containsOnly("(no tag)", Kind.COST);
+	}
+
+	@Test
+	void parameterizedClassKeepsItsKind() throws IOException {
+		assertThat(run(ParameterizedSample.class)).map(KindTime::kind).containsOnly(Kind.BROWSER);
 	}
 
 	@Test
@@ -46,6 +48,13 @@ class KindTimerTests {
 				"90 s wall 4 s CPU cost");
 		assertThat(rows(BuildSummary.describeClasses(times))).containsExactly("91 s wall 6 s CPU Plans",
 				"10 s wall 3 s CPU Guide");
+	}
+
+	private List<KindTime> run(Class<?> tests) throws IOException {
+		LauncherFactory.create(LauncherConfig.builder().enableTestExecutionListenerAutoRegistration(false).build())
+			.execute(LauncherDiscoveryRequestBuilder.request().selectors(DiscoverySelectors.selectClass(tests)).build(),
+					new KindTimer(reports("core")));
+		return BuildSummary.readTimes(this.root, Instant.EPOCH);
 	}
 
 	private void record(String module, String kind, String testClass, int wallSeconds, int cpuSeconds) {
@@ -70,6 +79,17 @@ class KindTimerTests {
 		@Test
 		@Tag(Kind.COST)
 		void costly() {
+		}
+
+	}
+
+	@Tag(Kind.BROWSER)
+	@ParameterizedClass
+	@ValueSource(ints = 1)
+	static class ParameterizedSample {
+
+		@Test
+		void usual() {
 		}
 
 	}
