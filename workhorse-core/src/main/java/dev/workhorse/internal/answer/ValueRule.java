@@ -1,6 +1,6 @@
 package dev.workhorse.internal.answer;
 
-import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +36,7 @@ record ValueRule(JsonNode schema) {
 		}
 		return switch (type()) {
 			case "boolean" -> value.asText().equals("true") || value.asText().equals("false");
-			case "integer" -> isInteger(value) && isInRange(new BigDecimal(value.asText()));
+			case "integer" -> isInteger(value) && isInRange(new BigInteger(value.asText()));
 			case "number" -> value.isNumber() || NUMBER.matcher(value.asText()).matches();
 			case "string" -> format().map((format) -> value.isTextual() && format.accepts(value.asText()))
 				.orElse(value.isValueNode());
@@ -96,13 +96,12 @@ record ValueRule(JsonNode schema) {
 	}
 
 	private static boolean isInteger(JsonNode value) {
-		return (value.isFloatingPointNumber()) ? value.canConvertToExactIntegral()
-				: INTEGER.matcher(value.asText()).matches();
+		return !value.isFloatingPointNumber() && INTEGER.matcher(value.asText()).matches();
 	}
 
-	private boolean isInRange(BigDecimal value) {
-		return (!this.schema.has("minimum") || value.compareTo(this.schema.path("minimum").decimalValue()) >= 0)
-				&& (!this.schema.has("maximum") || value.compareTo(this.schema.path("maximum").decimalValue()) <= 0);
+	private boolean isInRange(BigInteger value) {
+		return (!this.schema.has("minimum") || value.compareTo(this.schema.path("minimum").bigIntegerValue()) >= 0)
+				&& (!this.schema.has("maximum") || value.compareTo(this.schema.path("maximum").bigIntegerValue()) <= 0);
 	}
 
 	private static String describeMember(Map.Entry<String, JsonNode> member) {

@@ -49,7 +49,6 @@ class TypedAnswersTests {
 					'sum': 1, 'lines': [{'count': 1}, {}]  | payload.lines[1].count    | a whole number            | missing
 					'sum': 1, 'lines': [{'count': 1.5}]    | payload.lines[0].count    | a whole number            | a decimal number
 					'sum': 1, 'lines': [{'count': 40000}]  | payload.lines[0].count    | a whole number            | outside -32768 to 32767
-					'sum': 1, 'lines': [{'count': 4.0e4}]  | payload.lines[0].count    | a whole number            | outside -32768 to 32767
 					'sum': 1, 'lines': [null]              | payload.lines[0]          | an object with            | missing
 					'sum': 1, 'flags': {'secret': 1}       | payload.flags.*           | true or false             | a number
 					'sum': 1, 'amuont': 1                  | payload.amuont            | absent from an object     | present

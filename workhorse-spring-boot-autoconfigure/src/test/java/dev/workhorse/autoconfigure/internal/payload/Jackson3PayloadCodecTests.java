@@ -56,7 +56,8 @@ class Jackson3PayloadCodecTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "{\"number\":1,\"price\":2.5,\"prize\":3}", "{\"number\":1}" })
+	@ValueSource(strings = { "{\"number\":1,\"price\":2.5,\"prize\":3}", "{\"number\":1}",
+			"{\"number\":1.0,\"price\":2.5}" })
 	void readsStoredJsonLenientlyAndTypedJsonStrictly(String json) {
 		assertThat(this.codec.read(json, Line.class)).isNotNull();
 		assertThatExceptionOfType(PayloadException.class).isThrownBy(() -> this.codec.readStrictly(json, Line.class));

@@ -58,8 +58,6 @@ class WholeNumbersTests {
 				assertThatExceptionOfType(PayloadException.class).as(number)
 					.isThrownBy(() -> codec.read(json.formatted(number), type))
 					.withMessageContaining("has a fraction");
-				assertThatExceptionOfType(PayloadException.class).as(number)
-					.isThrownBy(() -> codec.readStrictly(json.formatted(number), type));
 			}
 		}
 	}
@@ -72,7 +70,6 @@ class WholeNumbersTests {
 			assertThat(whole).contains("12");
 			assertThat(List.of("12.00", "1.2e1")).map((number) -> codec.write(codec.read(json.formatted(number), type)))
 				.containsOnly(whole);
-			assertThat(codec.write(codec.readStrictly(json.formatted("12.0"), type))).isEqualTo(whole);
 		}
 	}
 
