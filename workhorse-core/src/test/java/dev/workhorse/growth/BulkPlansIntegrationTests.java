@@ -33,8 +33,7 @@ class BulkPlansIntegrationTests extends AbstractGrowthTests {
 	private static final int WARM_UP_ROUNDS = 5;
 
 	private static final List<String> KEPT = List.of("search/scan-jobs", "operations/bulk/select-bulk-jobs",
-			"operations/bulk/order-by-links", "operations/bulk/next-uncounted-jobs",
-			"operations/bulk/find-consequences", "operations/bulk/count-erased-work",
+			"operations/bulk/order-by-links", "operations/bulk/find-consequences", "operations/bulk/count-erased-work",
 			"operations/bulk/count-erased-relatives", "operations/bulk/list-erased-keys",
 			"operations/recovery/retry-jobs", "operations/recovery/redrive-jobs", "recurring/hold-occurrences");
 

@@ -29,10 +29,10 @@ final class SideEffects {
 
 	private static final SqlStatement NEXT_UNCOUNTED_JOBS = SqlStatement
 		.load(SideEffects.class, "next-uncounted-jobs.sql")
-		.withGenericPlan();
+		.plannedAnew();
 
 	private static final SqlStatement FIND_CONSEQUENCES = SqlStatement.load(SideEffects.class, "find-consequences.sql")
-		.withGenericPlan();
+		.plannedAnew();
 
 	private static final SqlStatement FIND_ELIGIBLE_JOBS = SqlStatement
 		.load(SideEffects.class, "find-eligible-jobs.sql")
@@ -95,8 +95,8 @@ final class SideEffects {
 			.addValue("ending", (deletes) ? "removed" : "cancelled")
 			.addValue("reruns", action.kind() == BulkAction.Kind.RETRY || action.kind() == BulkAction.Kind.REDRIVE)
 			.addValue("max_types", MAX_TYPES_PER_CONSEQUENCE);
-		return new Counted(this.transaction.writeMany(name,
-				(session) -> session.jdbc().query(FIND_CONSEQUENCES, values, SideEffects::readConsequence)));
+		return new Counted(this.transaction.writeMany(name, (session) -> session.jdbc()
+			.query(action.planned(FIND_CONSEQUENCES), values, SideEffects::readConsequence)));
 	}
 
 	static Consequence readConsequence(ResultSet row, int index) throws SQLException {
